@@ -1,0 +1,55 @@
+package dev.praetor.interop.upgrade;
+
+import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.ExternalProgram;
+import dev.praetor.interop.agent.Prerequisites;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A build of Praetor.
+ *
+ * @param name the full commit hash, or {@code current}
+ */
+record Release(String name, String executable) {
+
+    /** The latest release. Update it after each release. */
+    private static final String PREVIOUS = "68434f4";
+
+    private static final String FIRST = "8fc7e26";
+    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(15);
+
+    /** The exit status of {@code build-release} when the checkout has no git history for the commit. */
+    private static final int NO_HISTORY = 2;
+
+    static Release current() {
+        return new Release("current", Executable.path());
+    }
+
+    /**
+     * Builds the commit in {@code -Dpraetor.upgrade.from}, by default the latest release, unless it is cached. Without
+     * git history, the test is skipped, or fails when {@code CI=true}.
+     */
+    static Release previous(Path workingDirectory) {
+        String commit = System.getProperty("praetor.upgrade.from", PREVIOUS);
+        Path script = Executable.root().resolve("interop/upgrade/build-release");
+        ExternalProgram.Ended build =
+                ExternalProgram.end(BUILD_TIMEOUT, workingDirectory, Map.of(), List.of(script.toString(), commit));
+        if (!Prerequisites.isCi()) {
+            Prerequisites.assume(build.status() != NO_HISTORY, build.printed().strip());
+        }
+        Path directory = Path.of(build.succeeded().lines().toList().getLast());
+        return new Release(
+                directory.getFileName().toString(), directory.resolve("praetor").toString());
+    }
+
+    /**
+     * Returns whether this is the first release. It has no ACLs, config entries or prepared queries, and cannot read
+     * the Raft snapshots of later releases.
+     */
+    boolean isFirst() {
+        return name.startsWith(FIRST);
+    }
+}

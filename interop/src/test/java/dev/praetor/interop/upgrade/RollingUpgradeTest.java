@@ -1,0 +1,235 @@
+package dev.praetor.interop.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.praetor.base.json.JsonTree;
+import dev.praetor.interop.agent.Profile;
+import dev.praetor.interop.agent.TestAgent;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.Features;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.awaitility.core.ConditionFactory;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Upgrades three servers from the previous release one at a time under writes, then downgrades them. Each release
+ * reads the other's data directory, log entries and Raft snapshots, as a follower and as a leader. A failed run keeps
+ * its logs and data in the temporary directory.
+ */
+final class RollingUpgradeTest {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final String FEATURES = "/v1/praetor/features";
+
+    private static final String RAFT = """
+        raft_snapshot_threshold = 10
+        raft_snapshot_interval = "500ms"
+        performance { raft_multiplier = 3 }
+        autopilot { cleanup_dead_servers = false }
+        retry_interval = "1s"
+        """;
+
+    private static final String ACLS = """
+        acl {
+          enabled = true
+          default_policy = "deny"
+          tokens { initial_management = "upgrade-test" default = "upgrade-test" agent = "upgrade-test" }
+        }
+        """;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    private final List<Server> servers = new ArrayList<>();
+    private final List<String> flags = new ArrayList<>();
+    private final List<AutoCloseable> resources = new ArrayList<>();
+    private Release previous;
+    private TestAgent client;
+    private Workload workload;
+
+    @AfterEach
+    void stop() throws Exception {
+        for (AutoCloseable resource : resources.reversed()) {
+            resource.close();
+        }
+    }
+
+    @Test
+    void losesNoAcknowledgedWriteDuringUpgradeAndDowngrade() {
+        Profile.require("upgrade");
+        previous = Release.previous(directory);
+        Release current = Release.current();
+        startCluster();
+        Server last = leader();
+        List<Server> followers =
+                servers.stream().filter(server -> server != last).toList();
+        Server first = followers.get(0);
+        Server second = followers.get(1);
+        Object previousFeatures = previousFeatures(last.agent());
+
+        step("a new follower installs a snapshot from an old leader");
+        transferLeadership(last);
+        restartBehindSnapshot(first, current);
+        assertFeatures(previousFeatures, first.agent(), client);
+
+        if (!previous.isFirst()) {
+            step("an old follower installs a snapshot from a new leader");
+            transferLeadership(first);
+            restartBehindSnapshot(second, previous);
+            assertFeatures(previousFeatures, first.agent(), client);
+        }
+
+        step("upgrading the other servers");
+        restart(second, current);
+        assertFeatures(previousFeatures, first.agent(), second.agent(), client);
+        transferLeadership(last);
+        restart(last, current);
+        assertFeatures(Features.SUPPORTED.stream().map(Feature::name).sorted().toList(), last.agent(), client);
+        assertNothingIsLost();
+
+        if (previous.isFirst()) {
+            step("no downgrade: the first release cannot read later Raft snapshots");
+            return;
+        }
+        step("downgrading all servers");
+        awaitSnapshotOnEveryServer();
+        for (Server server : servers) {
+            restart(server, previous);
+        }
+        assertNothingIsLost();
+    }
+
+    /** Starts three old servers and a new client agent. */
+    private void startCluster() {
+        step("starting three servers of " + previous.name() + " in " + directory);
+        flags.add("-hcl=" + RAFT + (previous.isFirst() ? "" : ACLS));
+        for (String name : List.of("s1", "s2", "s3")) {
+            Server server = new Server(name, directory);
+            servers.add(server);
+            resources.add(server);
+            flags.add("-retry-join=" + server.lanAddress());
+        }
+        servers.forEach(server -> server.start(previous, flags));
+        List<String> clientFlags = new ArrayList<>(flags);
+        clientFlags.addAll(List.of("-node=client", "-data-dir=" + directory.resolve("client")));
+        client = TestAgent.launch(Release.current().executable(), directory, clientFlags);
+        resources.add(client);
+        awaitHealthy();
+
+        List<Supplier<TestAgent>> agents = new ArrayList<>(List.of(() -> client));
+        servers.forEach(server -> agents.add(server::agent));
+        workload = new Workload(WriteKind.supportedBy(previous), agents);
+        resources.add(workload);
+        awaitWrites();
+    }
+
+    private void restart(Server server, Release release) {
+        server.agent().terminate();
+        start(server, release);
+    }
+
+    /** Keeps a follower down until the leader has compacted the log entries that it needs. */
+    private void restartBehindSnapshot(Server follower, Release release) {
+        follower.agent().terminate();
+        // A snapshot removes the entries up to the previous one, and compaction finishes in the background.
+        for (int snapshots = 0; snapshots < 3; snapshots++) {
+            awaitSnapshot(leader());
+        }
+        start(follower, release);
+        assertThat(follower.agent().log()).contains("Installed remote snapshot");
+    }
+
+    private void start(Server server, Release release) {
+        step("starting " + server + " with " + release.name());
+        server.start(release, flags);
+        awaitHealthy();
+        awaitWrites();
+    }
+
+    private void awaitSnapshotOnEveryServer() {
+        servers.forEach(RollingUpgradeTest::awaitSnapshot);
+    }
+
+    private static void awaitSnapshot(Server server) {
+        long index = server.raftStat("last_log_index");
+        eventually("a snapshot on " + server).until(() -> server.raftStat("last_snapshot_index") > index);
+    }
+
+    private void awaitHealthy() {
+        for (Server server : servers) {
+            server.agent().awaitLeader();
+        }
+        eventually("three healthy voters").untilAsserted(() -> {
+            HttpResponse<String> health = servers.getFirst().agent().get("/v1/operator/autopilot/health");
+            assertThat(health.statusCode()).as(health.body()).isEqualTo(200);
+            assertThat(health.body()).contains("\"FailureTolerance\":1");
+        });
+    }
+
+    private void awaitWrites() {
+        List<TestAgent> agents = new ArrayList<>(List.of(client));
+        servers.forEach(server -> agents.add(server.agent()));
+        workload.awaitEveryKind(agents);
+    }
+
+    private Server leader() {
+        return eventually("a leader")
+                .until(() -> servers.stream().filter(Server::isLeader).toList(), leaders -> leaders.size() == 1)
+                .getFirst();
+    }
+
+    private void transferLeadership(Server target) {
+        eventually(target + " to lead").until(() -> {
+            if (!target.isLeader()) {
+                target.agent().post("/v1/operator/raft/transfer-leader?id=" + target.id(), "");
+            }
+            return target.isLeader();
+        });
+    }
+
+    private void assertNothingIsLost() {
+        for (Server server : servers) {
+            step(server + " has all " + workload.assertNothingIsLost(server) + " acknowledged writes");
+        }
+    }
+
+    /** Releases without the endpoint support no features. */
+    private static @Nullable Object previousFeatures(TestAgent server) {
+        HttpResponse<String> response = server.get(FEATURES);
+        return response.statusCode() == 404 ? List.of() : json(response);
+    }
+
+    private static void assertFeatures(@Nullable Object expected, TestAgent... agents) {
+        for (TestAgent agent : agents) {
+            for (String query : List.of("", "?dc=dc1", "?stale")) {
+                // Retries only errors, such as those of a client agent that still uses a stopped server.
+                HttpResponse<String> response = eventually("the feature list")
+                        .until(() -> agent.get(FEATURES + query), listed -> listed.statusCode() == 200);
+                assertThat(json(response)).isEqualTo(expected);
+            }
+        }
+    }
+
+    private static @Nullable Object json(HttpResponse<String> response) {
+        return JsonTree.parse(response.body().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static ConditionFactory eventually(String description) {
+        return await(description).atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(200));
+    }
+
+    private static void step(String description) {
+        System.err.println("upgrade: " + description);
+    }
+}
