@@ -4,6 +4,8 @@ import dev.praetor.agent.cache.CacheObserver;
 import dev.praetor.base.metrics.Gauge;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
+import dev.praetor.server.route.AllMethods;
+import dev.praetor.server.route.Method;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntSupplier;
@@ -14,50 +16,47 @@ import java.util.function.IntSupplier;
  */
 public final class CacheTelemetry implements CacheObserver {
 
-    private static final Map<String, String> TYPES = Map.of(
-            "Catalog.ListDatacenters", "catalog-datacenters",
-            "Catalog.ListServices", "catalog-list-services",
-            "Catalog.ServiceNodes", "catalog-services",
-            "Health.ServiceNodes", "health-services");
-
     private final Metrics metrics;
-    private final Map<String, Twice> hits = new HashMap<>();
-    private final Map<String, Twice> misses = new HashMap<>();
+    private final Map<String, DualCounter> hits = new HashMap<>();
+    private final Map<String, DualCounter> misses = new HashMap<>();
 
     /** A counter under both of its names. */
-    private record Twice(Sample once, Sample again) {
+    private record DualCounter(Sample plain, Sample prefixed) {
 
-        static Twice of(Metrics metrics, String name) {
-            return new Twice(metrics.counter(name), metrics.counter("consul." + name));
+        static DualCounter of(Metrics metrics, String name) {
+            return new DualCounter(metrics.counter(name), metrics.counter("consul." + name));
         }
 
         void increment() {
-            once.increment();
-            again.increment();
+            plain.increment();
+            prefixed.increment();
         }
     }
 
     public CacheTelemetry(Metrics metrics) {
         this.metrics = metrics;
-        TYPES.forEach((method, type) -> {
-            hits.put(method, Twice.of(metrics, "cache." + type + ".hit"));
-            misses.put(method, Twice.of(metrics, "cache." + type + ".miss_new"));
-        });
+        for (Method<?, ?> method : AllMethods.list()) {
+            String type = method.metrics().cacheType();
+            if (type != null) {
+                hits.put(method.name(), DualCounter.of(metrics, "cache." + type + ".hit"));
+                misses.put(method.name(), DualCounter.of(metrics, "cache." + type + ".miss_new"));
+            }
+        }
     }
 
     /** Registers the gauges for the entry count. */
     public void entries(IntSupplier size) {
-        Gauge once = metrics.gauge("cache.entries_count");
-        Gauge again = metrics.gauge("consul.cache.entries_count");
+        Gauge plain = metrics.gauge("cache.entries_count");
+        Gauge prefixed = metrics.gauge("consul.cache.entries_count");
         metrics.collector(() -> {
-            once.set(size.getAsInt());
-            again.set(size.getAsInt());
+            plain.set(size.getAsInt());
+            prefixed.set(size.getAsInt());
         });
     }
 
     @Override
     public void read(String method, boolean hit) {
-        Twice counter = (hit ? hits : misses).get(method);
+        DualCounter counter = (hit ? hits : misses).get(method);
         if (counter != null) {
             counter.increment();
         }

@@ -22,54 +22,35 @@ final class CatalogTelemetry {
         this.metrics = metrics.named();
     }
 
-    /** Returns whether a request is a service query. */
-    static boolean isAboutServices(Object request) {
-        return request instanceof ServiceSpecificRequest;
-    }
-
     /**
      * Counts a completed service query.
      *
-     * @param method the RPC method name
+     * @param prefix the first part of the metric names, such as {@code health}
      */
-    void answered(String method, Object request, Object result) {
-        if (!(request instanceof ServiceSpecificRequest asked)) {
-            return;
-        }
-        String family = family(method, asked.connect());
-        if (family == null) {
-            return;
-        }
-        Label service = new Label("service", asked.serviceName());
+    void count(String prefix, ServiceSpecificRequest request, Object result) {
+        String family = prefix + (request.connect() ? ".connect" : ".service");
+        Label service = new Label("service", request.serviceName());
         metrics.increment(family + ".query", service);
-        List<String> tags = asked.serviceTags();
-        if (asked.tagFilter() && tags != null && !tags.isEmpty()) {
+        List<String> tags = request.serviceTags();
+        if (request.tagFilter() && tags != null && !tags.isEmpty()) {
             Label[] labels = new Label[tags.size() + 1];
             Arrays.setAll(labels, i -> i == 0 ? service : new Label("tag", tags.get(i - 1)));
             metrics.increment(family + ".query-tags", labels);
         }
-        if (isNothing(result)) {
+        if (isEmpty(result)) {
             metrics.increment(family + ".not-found", service);
         }
     }
 
-    private static @Nullable String family(String method, boolean connect) {
-        return switch (method) {
-            case "Catalog.ServiceNodes" -> connect ? "catalog.connect" : "catalog.service";
-            case "Health.ServiceNodes" -> connect ? "health.connect" : "health.service";
-            default -> null;
-        };
-    }
-
-    private static boolean isNothing(Object result) {
+    private static boolean isEmpty(Object result) {
         return switch (result) {
-            case IndexedServiceNodes found -> isNothing(found.serviceNodes());
-            case IndexedCheckServiceNodes found -> isNothing(found.nodes());
+            case IndexedServiceNodes found -> isEmpty(found.serviceNodes());
+            case IndexedCheckServiceNodes found -> isEmpty(found.nodes());
             default -> false;
         };
     }
 
-    private static boolean isNothing(@Nullable List<?> found) {
+    private static boolean isEmpty(@Nullable List<?> found) {
         return found == null || found.isEmpty();
     }
 }

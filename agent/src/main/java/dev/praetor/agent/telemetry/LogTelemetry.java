@@ -8,7 +8,7 @@ import dev.praetor.consensus.RaftObserver;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.server.LogObserver;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.command.CommandType;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +29,7 @@ public final class LogTelemetry implements LogObserver {
     private final Sample restores;
     private final Sample restoreTime;
     private final RaftTelemetry raft;
-    private final Map<MessageType, Map<String, Sample>> commands = new HashMap<>();
+    private final Map<CommandType, Map<String, Sample>> commands = new HashMap<>();
     private long batchNanos;
     private int batch;
     private long busyNanos;
@@ -113,7 +113,7 @@ public final class LogTelemetry implements LogObserver {
         return operation == null ? "" : operation;
     }
 
-    private Sample sample(MessageType type, String operation) {
+    private Sample sample(CommandType type, String operation) {
         return operation.isEmpty()
                 ? metrics.sample(type.metric())
                 : metrics.sample(type.metric(), new Label("op", operation));

@@ -4,6 +4,7 @@ import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.server.route.AllMethods;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Router;
@@ -21,7 +22,7 @@ public final class MeteredRouter implements Router {
     private final Sample calls;
     private final Map<String, Api> counted = new HashMap<>();
 
-    /** A call that has counters of its own. */
+    /** The counters of one method. */
     private record Api(Sample calls, Sample successes) {}
 
     /** Creates a router whose metrics are labeled with this agent's node name. */
@@ -29,22 +30,16 @@ public final class MeteredRouter implements Router {
         this.router = router;
         Label node = new Label("node", nodeName);
         calls = metrics.counter("client.rpc");
-        count(metrics, node, "Catalog.Register", "catalog_register");
-        count(metrics, node, "Catalog.Deregister", "catalog_deregister");
-        count(metrics, node, "Catalog.ListDatacenters", "catalog_datacenters");
-        count(metrics, node, "Catalog.ListNodes", "catalog_nodes");
-        count(metrics, node, "Catalog.ListServices", "catalog_services");
-        count(metrics, node, "Catalog.ServiceNodes", "catalog_service_nodes");
-        count(metrics, node, "Catalog.NodeServices", "catalog_node_services");
-        count(metrics, node, "Catalog.NodeServiceList", "catalog_node_service_list");
-    }
-
-    private void count(Metrics metrics, Label node, String method, String name) {
-        counted.put(
-                method,
-                new Api(
-                        metrics.counter("client.api." + name, node),
-                        metrics.counter("client.api.success." + name, node)));
+        for (Method<?, ?> method : AllMethods.list()) {
+            String name = method.metrics().clientCounter();
+            if (name != null) {
+                counted.put(
+                        method.name(),
+                        new Api(
+                                metrics.counter("client.api." + name, node),
+                                metrics.counter("client.api.success." + name, node)));
+            }
+        }
     }
 
     @Override
@@ -56,9 +51,9 @@ public final class MeteredRouter implements Router {
             return reply;
         }
         api.calls().increment();
-        return reply.map(answer -> {
+        return reply.map(response -> {
             api.successes().increment();
-            return answer;
+            return response;
         });
     }
 }

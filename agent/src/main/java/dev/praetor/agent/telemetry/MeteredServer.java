@@ -3,13 +3,13 @@ package dev.praetor.agent.telemetry;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.request.ServiceSpecificRequest;
+import dev.praetor.server.route.AllMethods;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcResponse;
 import java.util.HashMap;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -22,62 +22,45 @@ public final class MeteredServer implements Router {
     private final Sample reads;
     private final Sample writes;
     private final CatalogTelemetry catalog;
-    private final Map<String, Sample> timed = new HashMap<>();
+    private final Map<String, Sample> timers = new HashMap<>();
 
     public MeteredServer(Router router, Metrics metrics) {
         this.router = router;
         reads = metrics.counter("rpc.query");
         writes = metrics.counter("rpc.request");
         catalog = new CatalogTelemetry(metrics);
-        timed.put("KVS.Apply", metrics.sample("kvs.apply"));
-        timed.put("Session.Apply", metrics.sample("session.apply"));
-        timed.put("Session.Renew", metrics.sample("session.renew"));
-        timed.put("PreparedQuery.Apply", metrics.sample("prepared-query.apply"));
-        timed.put("PreparedQuery.Explain", metrics.sample("prepared-query.explain"));
-        timed.put("PreparedQuery.Execute", metrics.sample("prepared-query.execute"));
-        timed.put("ConfigEntry.Apply", metrics.sample("config_entry.apply"));
-        timed.put("ConfigEntry.Delete", metrics.sample("config_entry.delete"));
-        timed.put("ConfigEntry.Get", metrics.sample("config_entry.get"));
-        timed.put("ConfigEntry.List", metrics.sample("config_entry.list"));
-        timed.put("ConfigEntry.ListAll", metrics.sample("config_entry.listAll"));
-        timed.put("Intention.Apply", metrics.sample("intention.apply"));
-        timed.put("Txn.Apply", metrics.sample("txn.apply"));
-        timed.put("Txn.Read", metrics.sample("txn.read"));
-        timed.put("Catalog.Register", metrics.sample("catalog.register"));
-        timed.put("Catalog.Deregister", metrics.sample("catalog.deregister"));
-        for (String kind : List.of("Token", "Policy", "Role", "BindingRule", "AuthMethod")) {
-            String name = "acl." + kind.toLowerCase(Locale.ROOT);
-            timed.put("ACL." + kind + "Set", metrics.sample(name + ".upsert"));
-            timed.put("ACL." + kind + "Delete", metrics.sample(name + ".delete"));
+        for (Method<?, ?> method : AllMethods.list()) {
+            String timer = method.metrics().timer();
+            if (timer != null) {
+                timers.put(method.name(), metrics.sample(timer));
+            }
         }
-        timed.put("ACL.TokenClone", metrics.sample("acl.token.clone"));
-        timed.put("ACL.Login", metrics.sample("acl.login"));
-        timed.put("ACL.Logout", metrics.sample("acl.logout"));
     }
 
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-        Sample timer = timed.get(method.name());
+        Sample timer = timers.get(method.name());
         if (timer != null) {
             writes.increment();
             return timed(timer, method, request, caller);
         }
         reads.increment();
         Reply<RpcResponse<R>> reply = router.call(method, request, caller);
-        if (!CatalogTelemetry.isAboutServices(request)) {
+        String prefix = method.metrics().serviceQueries();
+        if (prefix == null || !(request instanceof ServiceSpecificRequest query)) {
             return reply;
         }
-        return reply.map(answer -> {
-            catalog.answered(method.name(), request, answer.value());
-            return answer;
+        return reply.map(response -> {
+            catalog.count(prefix, query, response.value());
+            return response;
         });
     }
 
     private <Q, R> Reply<RpcResponse<R>> timed(Sample timer, Method<Q, R> method, Q request, Caller caller) {
         long start = System.nanoTime();
-        return router.call(method, request, caller).map(answer -> {
+        return router.call(method, request, caller).map(response -> {
             timer.addSince(start);
-            return answer;
+            return response;
         });
     }
 }

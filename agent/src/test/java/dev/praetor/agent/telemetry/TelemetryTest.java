@@ -219,8 +219,8 @@ class TelemetryTest {
         CatalogTelemetry catalog = new CatalogTelemetry(metrics);
         Object nothing = new IndexedServiceNodes(List.of(), QueryMetaCodec.ZERO);
         for (int number = 0; number < 10_100; number++) {
-            catalog.answered(
-                    "Catalog.ServiceNodes",
+            catalog.count(
+                    "catalog",
                     new ServiceSpecificRequestBuilder()
                             .serviceName("guess" + number)
                             .build(),

@@ -4,6 +4,8 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.server.route.PermissionRule;
+import dev.praetor.server.route.PermissionRules;
 import dev.praetor.server.route.RpcException;
 
 /**
@@ -45,6 +47,33 @@ public record Permissions(Authorizer authorizer, String accessorId, boolean atOn
     public void require(Resource resource, Access access, String name) {
         if (!authorizer.allows(resource, access, name)) {
             throw refusal(resource, access, name);
+        }
+    }
+
+    /**
+     * Enforces those of a method's rules that depend only on the request.
+     *
+     * @throws RpcException if access is denied
+     */
+    public <Q> void enforce(PermissionRules<Q> declared, Q request) {
+        for (PermissionRule<Q> rule : declared.rules()) {
+            if (rule instanceof PermissionRule.Required<Q> required) {
+                enforce(required, request);
+            } else if (rule instanceof PermissionRule.RequiredOnKey<Q> required) {
+                require(required.access(), required.key().apply(request));
+            }
+        }
+    }
+
+    private <Q> void enforce(PermissionRule.Required<Q> rule, Q request) {
+        if (!rule.condition().test(request)) {
+            return;
+        }
+        String name = rule.name().apply(request);
+        if (!allows(rule.resource(), rule.access(), name)) {
+            throw rule.plainError()
+                    ? new RpcException("Permission denied")
+                    : refusal(rule.resource(), rule.access(), name);
         }
     }
 

@@ -10,7 +10,7 @@ import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandRejectedException;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.command.CommandType;
 
 /** Proposes client writes to the Raft log and reports failures in Consul's wording. Thread-safe. */
 public final class Proposals {
@@ -36,7 +36,7 @@ public final class Proposals {
      * @return fails with {@link RpcException} if the state machine rejected the command or the outcome is unknown, or
      *     with {@link NotLeaderException} if this server is not the leader, in which case retrying is safe
      */
-    public Reply<Submission.Applied> propose(MessageType type, Record request, String errorPrefix) {
+    public Reply<Submission.Applied> propose(CommandType type, Record request, String errorPrefix) {
         try {
             CatalogLimits.check(request, state());
         } catch (CommandRejectedException tooLarge) {

@@ -16,6 +16,7 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.ApplyBootstrap;
 import dev.praetor.state.acl.Builtin;
+import dev.praetor.state.command.CommandType;
 import dev.praetor.state.command.MessageType;
 import java.time.Instant;
 import java.util.List;
@@ -104,7 +105,7 @@ public final class AclInitializer implements LeaderDuty {
                 token.createTime(Instant.ofEpochMilli(clock.wallMillis())).build());
     }
 
-    private void write(long term, MessageType type, Record request) {
+    private void write(long term, CommandType type, Record request) {
         writes.write(term, type, request, LOG, "failed to initialize acls", applied -> {});
     }
 

@@ -4,7 +4,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Submission;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.command.CommandType;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -23,7 +23,7 @@ public final class LeaderWrites {
      *
      * @param done called once, on any thread, with whether the command was applied
      */
-    public void write(long term, MessageType type, Record request, Logger log, String failure, Consumer<Boolean> done) {
+    public void write(long term, CommandType type, Record request, Logger log, String failure, Consumer<Boolean> done) {
         consensus.apply(new Command(type, request), term).whenDone(outcome -> {
             String fault = Submission.fault(outcome);
             if (!fault.isEmpty() && leadsIn(term)) {

@@ -1,5 +1,12 @@
 package dev.praetor.server.route;
 
+import static dev.praetor.model.acl.rule.Access.READ;
+import static dev.praetor.model.acl.rule.Access.WRITE;
+import static dev.praetor.model.acl.rule.Resource.ACL;
+import static dev.praetor.server.route.PermissionRule.redact;
+import static dev.praetor.server.route.PermissionRule.require;
+import static dev.praetor.server.route.PermissionRule.requireIf;
+
 import dev.praetor.model.acl.ACLAuthMethod;
 import dev.praetor.model.acl.ACLAuthMethodCodec;
 import dev.praetor.model.acl.ACLAuthMethodDeleteRequest;
@@ -107,7 +114,9 @@ public final class AclMethods {
     public static final Method<ACLInitialTokenBootstrapRequest, ACLToken> BOOTSTRAP = new Method<>(
             "ACL.BootstrapTokens",
             Feature.BASELINE,
+            PermissionRules.none(),
             RateClass.WRITE,
+            MethodMetrics.NONE,
             Routing.openWrite(ACLInitialTokenBootstrapRequest::datacenter),
             ACLInitialTokenBootstrapRequestCodec.INSTANCE,
             ACLTokenCodec.INSTANCE);
@@ -116,7 +125,9 @@ public final class AclMethods {
     public static final Method<ACLTokenGetRequest, ACLTokenResponse> TOKEN_READ = new Method<>(
             "ACL.TokenRead",
             Feature.BASELINE,
+            PermissionRules.of(requireIf(AclMethods::isByAccessor, ACL, READ), redact(ACL, WRITE)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.<ACLTokenGetRequest>openRead()
                     .with(AclMethods::tokenOfReader)
                     .inPrimary(
@@ -134,7 +145,9 @@ public final class AclMethods {
     public static final Method<ACLTokenSetRequest, ACLToken> TOKEN_CLONE = new Method<>(
             "ACL.TokenClone",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("acl.token.clone"),
             Routing.<ACLTokenSetRequest>write().inPrimary(AclMethods::withoutTokens, AclMethods::moved),
             ACLTokenSetRequestCodec.INSTANCE,
             ACLTokenCodec.INSTANCE);
@@ -143,7 +156,9 @@ public final class AclMethods {
     public static final Method<ACLTokenSetRequest, ACLToken> TOKEN_SET = new Method<>(
             "ACL.TokenSet",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("acl.token.upsert"),
             Routing.<ACLTokenSetRequest>write()
                     .inPrimary(
                             (request, accessControl, _) ->
@@ -156,7 +171,9 @@ public final class AclMethods {
     public static final Method<ACLTokenDeleteRequest, String> TOKEN_DELETE = new Method<>(
             "ACL.TokenDelete",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("acl.token.delete"),
             Routing.<ACLTokenDeleteRequest>write().inPrimary(AclMethods::withoutTokens, AclMethods::moved),
             ACLTokenDeleteRequestCodec.INSTANCE,
             Codecs.STRING);
@@ -165,7 +182,9 @@ public final class AclMethods {
     public static final Method<ACLTokenListRequest, ACLTokenListResponse> TOKEN_LIST = new Method<>(
             "ACL.TokenList",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, READ), redact(ACL, WRITE)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.<ACLTokenListRequest>read().inPrimary(AclMethods::withoutTokens, AclMethods::globalTokens),
             ACLTokenListRequestCodec.INSTANCE,
             ACLTokenListResponseCodec.INSTANCE);
@@ -174,7 +193,9 @@ public final class AclMethods {
     public static final Method<ACLTokenBatchGetRequest, ACLTokenBatchResponse> TOKEN_BATCH_READ = new Method<>(
             "ACL.TokenBatchRead",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, READ), redact(ACL, WRITE)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.<ACLTokenBatchGetRequest>read()
                     .inPrimary(
                             AclMethods::withoutTokens,
@@ -187,7 +208,9 @@ public final class AclMethods {
     public static final Method<ACLPolicyGetRequest, ACLPolicyResponse> POLICY_READ = new Method<>(
             "ACL.PolicyRead",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             ACLPolicyGetRequestCodec.INSTANCE,
             ACLPolicyResponseCodec.INSTANCE);
@@ -196,7 +219,9 @@ public final class AclMethods {
     public static final Method<ACLPolicyBatchGetRequest, ACLPolicyBatchResponse> POLICY_BATCH_READ = new Method<>(
             "ACL.PolicyBatchRead",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             ACLPolicyBatchGetRequestCodec.INSTANCE,
             ACLPolicyBatchResponseCodec.INSTANCE);
@@ -205,7 +230,9 @@ public final class AclMethods {
     public static final Method<ACLPolicySetRequest, ACLPolicy> POLICY_SET = new Method<>(
             "ACL.PolicySet",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("acl.policy.upsert"),
             Routing.<ACLPolicySetRequest>write()
                     .inPrimary(
                             AclMethods::always,
@@ -218,7 +245,9 @@ public final class AclMethods {
     public static final Method<ACLPolicyDeleteRequest, String> POLICY_DELETE = new Method<>(
             "ACL.PolicyDelete",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("acl.policy.delete"),
             Routing.<ACLPolicyDeleteRequest>write()
                     .inPrimary(
                             AclMethods::always,
@@ -231,7 +260,9 @@ public final class AclMethods {
     public static final Method<ACLPolicyListRequest, ACLPolicyListResponse> POLICY_LIST = new Method<>(
             "ACL.PolicyList",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             ACLPolicyListRequestCodec.INSTANCE,
             ACLPolicyListResponseCodec.INSTANCE);
@@ -240,7 +271,9 @@ public final class AclMethods {
     public static final Method<ACLPolicyBatchGetRequest, ACLPolicyBatchResponse> POLICY_RESOLVE = new Method<>(
             "ACL.PolicyResolve",
             Feature.BASELINE,
+            PermissionRules.none(),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.<ACLPolicyBatchGetRequest>read()
                     .inPrimary(
                             AclMethods::withoutTokens,
@@ -253,7 +286,9 @@ public final class AclMethods {
     public static final Method<ACLRoleGetRequest, ACLRoleResponse> ROLE_READ = new Method<>(
             "ACL.RoleRead",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             ACLRoleGetRequestCodec.INSTANCE,
             ACLRoleResponseCodec.INSTANCE);
@@ -262,7 +297,9 @@ public final class AclMethods {
     public static final Method<ACLRoleBatchGetRequest, ACLRoleBatchResponse> ROLE_BATCH_READ = new Method<>(
             "ACL.RoleBatchRead",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             ACLRoleBatchGetRequestCodec.INSTANCE,
             ACLRoleBatchResponseCodec.INSTANCE);
@@ -271,7 +308,9 @@ public final class AclMethods {
     public static final Method<ACLRoleSetRequest, ACLRole> ROLE_SET = new Method<>(
             "ACL.RoleSet",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("acl.role.upsert"),
             Routing.<ACLRoleSetRequest>write()
                     .inPrimary(
                             AclMethods::always,
@@ -284,7 +323,9 @@ public final class AclMethods {
     public static final Method<ACLRoleDeleteRequest, String> ROLE_DELETE = new Method<>(
             "ACL.RoleDelete",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("acl.role.delete"),
             Routing.<ACLRoleDeleteRequest>write()
                     .inPrimary(
                             AclMethods::always,
@@ -297,7 +338,9 @@ public final class AclMethods {
     public static final Method<ACLRoleListRequest, ACLRoleListResponse> ROLE_LIST = new Method<>(
             "ACL.RoleList",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             ACLRoleListRequestCodec.INSTANCE,
             ACLRoleListResponseCodec.INSTANCE);
@@ -306,7 +349,9 @@ public final class AclMethods {
     public static final Method<ACLRoleBatchGetRequest, ACLRoleBatchResponse> ROLE_RESOLVE = new Method<>(
             "ACL.RoleResolve",
             Feature.BASELINE,
+            PermissionRules.none(),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.<ACLRoleBatchGetRequest>read()
                     .inPrimary(
                             AclMethods::withoutTokens,
@@ -319,7 +364,9 @@ public final class AclMethods {
     public static final Method<ACLBindingRuleGetRequest, ACLBindingRuleResponse> BINDING_RULE_READ = new Method<>(
             "ACL.BindingRuleRead",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             ACLBindingRuleGetRequestCodec.INSTANCE,
             ACLBindingRuleResponseCodec.INSTANCE);
@@ -328,7 +375,9 @@ public final class AclMethods {
     public static final Method<ACLBindingRuleSetRequest, ACLBindingRule> BINDING_RULE_SET = new Method<>(
             "ACL.BindingRuleSet",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("acl.bindingrule.upsert"),
             Routing.write(),
             ACLBindingRuleSetRequestCodec.INSTANCE,
             ACLBindingRuleCodec.INSTANCE);
@@ -337,7 +386,9 @@ public final class AclMethods {
     public static final Method<ACLBindingRuleDeleteRequest, Boolean> BINDING_RULE_DELETE = new Method<>(
             "ACL.BindingRuleDelete",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("acl.bindingrule.delete"),
             Routing.write(),
             ACLBindingRuleDeleteRequestCodec.INSTANCE,
             Codecs.BOOL);
@@ -346,7 +397,9 @@ public final class AclMethods {
     public static final Method<ACLBindingRuleListRequest, ACLBindingRuleListResponse> BINDING_RULE_LIST = new Method<>(
             "ACL.BindingRuleList",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             ACLBindingRuleListRequestCodec.INSTANCE,
             ACLBindingRuleListResponseCodec.INSTANCE);
@@ -355,7 +408,9 @@ public final class AclMethods {
     public static final Method<ACLAuthMethodGetRequest, ACLAuthMethodResponse> AUTH_METHOD_READ = new Method<>(
             "ACL.AuthMethodRead",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             ACLAuthMethodGetRequestCodec.INSTANCE,
             ACLAuthMethodResponseCodec.INSTANCE);
@@ -364,7 +419,9 @@ public final class AclMethods {
     public static final Method<ACLAuthMethodSetRequest, ACLAuthMethod> AUTH_METHOD_SET = new Method<>(
             "ACL.AuthMethodSet",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("acl.authmethod.upsert"),
             Routing.write(),
             ACLAuthMethodSetRequestCodec.INSTANCE,
             ACLAuthMethodCodec.INSTANCE);
@@ -373,7 +430,9 @@ public final class AclMethods {
     public static final Method<ACLAuthMethodDeleteRequest, Boolean> AUTH_METHOD_DELETE = new Method<>(
             "ACL.AuthMethodDelete",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("acl.authmethod.delete"),
             Routing.write(),
             ACLAuthMethodDeleteRequestCodec.INSTANCE,
             Codecs.BOOL);
@@ -382,7 +441,9 @@ public final class AclMethods {
     public static final Method<ACLAuthMethodListRequest, ACLAuthMethodListResponse> AUTH_METHOD_LIST = new Method<>(
             "ACL.AuthMethodList",
             Feature.BASELINE,
+            PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             ACLAuthMethodListRequestCodec.INSTANCE,
             ACLAuthMethodListResponseCodec.INSTANCE);
@@ -391,7 +452,9 @@ public final class AclMethods {
     public static final Method<ACLLoginRequest, ACLToken> LOGIN = new Method<>(
             "ACL.Login",
             Feature.BASELINE,
+            PermissionRules.none(),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("acl.login"),
             Routing.openWrite(ACLLoginRequest::datacenter),
             ACLLoginRequestCodec.INSTANCE,
             ACLTokenCodec.INSTANCE);
@@ -400,7 +463,9 @@ public final class AclMethods {
     public static final Method<ACLLogoutRequest, Boolean> LOGOUT = new Method<>(
             "ACL.Logout",
             Feature.BASELINE,
+            PermissionRules.none(),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("acl.logout"),
             Routing.openWrite(ACLLogoutRequest::datacenter),
             ACLLogoutRequestCodec.INSTANCE,
             Codecs.BOOL);
@@ -409,7 +474,9 @@ public final class AclMethods {
     public static final Method<RemoteACLAuthorizationRequest, List<ACLAuthorizationResponse>> AUTHORIZE = new Method<>(
             "ACL.Authorize",
             Feature.BASELINE,
+            PermissionRules.none(),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             RemoteACLAuthorizationRequestCodec.INSTANCE,
             Codecs.list(ACLAuthorizationResponseCodec.INSTANCE));
@@ -418,43 +485,12 @@ public final class AclMethods {
     public static final Method<DCSpecificRequest, ACLReplicationStatus> REPLICATION_STATUS = new Method<>(
             "ACL.ReplicationStatus",
             Feature.BASELINE,
+            PermissionRules.none(),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.openRead(),
             DCSpecificRequestCodec.INSTANCE,
             ACLReplicationStatusCodec.INSTANCE);
-
-    public static final List<Method<?, ?>> ALL = List.of(
-            BOOTSTRAP,
-            TOKEN_READ,
-            TOKEN_CLONE,
-            TOKEN_SET,
-            TOKEN_DELETE,
-            TOKEN_LIST,
-            TOKEN_BATCH_READ,
-            POLICY_READ,
-            POLICY_BATCH_READ,
-            POLICY_SET,
-            POLICY_DELETE,
-            POLICY_LIST,
-            POLICY_RESOLVE,
-            ROLE_READ,
-            ROLE_BATCH_READ,
-            ROLE_SET,
-            ROLE_DELETE,
-            ROLE_LIST,
-            ROLE_RESOLVE,
-            BINDING_RULE_READ,
-            BINDING_RULE_SET,
-            BINDING_RULE_DELETE,
-            BINDING_RULE_LIST,
-            AUTH_METHOD_READ,
-            AUTH_METHOD_SET,
-            AUTH_METHOD_DELETE,
-            AUTH_METHOD_LIST,
-            LOGIN,
-            LOGOUT,
-            AUTHORIZE,
-            REPLICATION_STATUS);
 
     private AclMethods() {}
 
@@ -497,8 +533,10 @@ public final class AclMethods {
      * Knowing a token's secret is sufficient to read it. Only the method itself can report that the secret is unknown.
      */
     private static String tokenOfReader(ACLTokenGetRequest request) {
-        return request.tokenIdType().equals(ACLTokenGetRequest.ACCESSOR)
-                ? request.options().token()
-                : "";
+        return isByAccessor(request) ? request.options().token() : "";
+    }
+
+    private static boolean isByAccessor(ACLTokenGetRequest request) {
+        return request.tokenIdType().equals(ACLTokenGetRequest.ACCESSOR);
     }
 }

@@ -1,23 +1,36 @@
 package dev.praetor.server.route;
 
+import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds RPC methods by name. {@link Services} accepts no method that is missing here. */
+/**
+ * Every declared RPC method: the public {@link Method} constants of one class per service. A server does not start
+ * unless it implements exactly these methods, so neither a service nor an implementation can be left out.
+ */
 public final class AllMethods {
 
     private static final Map<String, Method<?, ?>> BY_NAME = Stream.of(
-                    Methods.ALL,
-                    AclMethods.ALL,
-                    ConfigMethods.ALL,
-                    FederationMethods.ALL,
-                    IntentionMethods.ALL,
-                    PraetorMethods.ALL,
-                    QueryMethods.ALL)
-            .flatMap(List::stream)
+                    AclMethods.class,
+                    CatalogMethods.class,
+                    ConfigMethods.class,
+                    CoordinateMethods.class,
+                    FederationMethods.class,
+                    HealthMethods.class,
+                    IntentionMethods.class,
+                    InternalMethods.class,
+                    KvMethods.class,
+                    OperatorMethods.class,
+                    PraetorMethods.class,
+                    QueryMethods.class,
+                    SessionMethods.class,
+                    StatusMethods.class,
+                    TxnMethods.class)
+            .flatMap(service -> declaredIn(service).stream())
             .collect(Collectors.toUnmodifiableMap(Method::name, method -> method));
 
     private AllMethods() {}
@@ -29,5 +42,24 @@ public final class AllMethods {
 
     public static List<Method<?, ?>> list() {
         return List.copyOf(BY_NAME.values());
+    }
+
+    /** Returns the methods that a class such as {@link KvMethods} declares. */
+    public static List<Method<?, ?>> declaredIn(Class<?> service) {
+        List<Method<?, ?>> methods = new ArrayList<>();
+        for (Field field : service.getFields()) {
+            if (field.getType() == Method.class) {
+                methods.add(valueOf(field));
+            }
+        }
+        return methods;
+    }
+
+    private static Method<?, ?> valueOf(Field constant) {
+        try {
+            return (Method<?, ?>) constant.get(null);
+        } catch (IllegalAccessException failure) {
+            throw new LinkageError("cannot read " + constant, failure);
+        }
     }
 }

@@ -1,5 +1,13 @@
 package dev.praetor.server.route;
 
+import static dev.praetor.model.acl.rule.Access.READ;
+import static dev.praetor.model.acl.rule.Access.WRITE;
+import static dev.praetor.model.acl.rule.Resource.INTENTION;
+import static dev.praetor.model.acl.rule.Resource.MESH;
+import static dev.praetor.model.acl.rule.Resource.SERVICE;
+import static dev.praetor.server.route.PermissionRule.check;
+import static dev.praetor.server.route.PermissionRule.filter;
+
 import dev.praetor.model.config.ConfigEntryDeleteResponse;
 import dev.praetor.model.config.ConfigEntryDeleteResponseCodec;
 import dev.praetor.model.config.ConfigEntryListAllRequest;
@@ -16,7 +24,6 @@ import dev.praetor.model.config.IndexedConfigEntriesCodec;
 import dev.praetor.model.config.IndexedGenericConfigEntries;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.wire.Codecs;
-import java.util.List;
 
 /** The config entry RPC methods (wire-rpc.md section 5). */
 public final class ConfigMethods {
@@ -25,7 +32,10 @@ public final class ConfigMethods {
     public static final Method<ConfigEntryRequest, Boolean> APPLY = new Method<>(
             "ConfigEntry.Apply",
             Feature.BASELINE,
+            PermissionRules.of(
+                    check(SERVICE, READ), check(SERVICE, WRITE), check(INTENTION, WRITE), check(MESH, WRITE)),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("config_entry.apply"),
             Routing.<ConfigEntryRequest>write().onlyInPrimary(ConfigMethods::isReplicated, ConfigMethods::moved),
             ConfigEntryRequestCodec.INSTANCE,
             Codecs.BOOL);
@@ -34,7 +44,10 @@ public final class ConfigMethods {
     public static final Method<ConfigEntryRequest, ConfigEntryDeleteResponse> DELETE = new Method<>(
             "ConfigEntry.Delete",
             Feature.BASELINE,
+            PermissionRules.of(
+                    check(SERVICE, READ), check(SERVICE, WRITE), check(INTENTION, WRITE), check(MESH, WRITE)),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("config_entry.delete"),
             Routing.<ConfigEntryRequest>write().onlyInPrimary(ConfigMethods::isReplicated, ConfigMethods::moved),
             ConfigEntryRequestCodec.INSTANCE,
             ConfigEntryDeleteResponseCodec.INSTANCE);
@@ -43,7 +56,9 @@ public final class ConfigMethods {
     public static final Method<ConfigEntryQuery, ConfigEntryResponse> GET = new Method<>(
             "ConfigEntry.Get",
             Feature.BASELINE,
+            PermissionRules.of(check(SERVICE, READ), check(INTENTION, READ), check(MESH, READ)),
             RateClass.READ,
+            MethodMetrics.NONE.withTimer("config_entry.get"),
             Routing.read(),
             ConfigEntryQueryCodec.INSTANCE,
             EntryResponseCodecs.ONE);
@@ -52,7 +67,9 @@ public final class ConfigMethods {
     public static final Method<ConfigEntryQuery, IndexedConfigEntries> LIST = new Method<>(
             "ConfigEntry.List",
             Feature.BASELINE,
+            PermissionRules.of(filter(SERVICE), filter(INTENTION), filter(MESH)),
             RateClass.READ,
+            MethodMetrics.NONE.withTimer("config_entry.list"),
             Routing.read(),
             ConfigEntryQueryCodec.INSTANCE,
             IndexedConfigEntriesCodec.INSTANCE);
@@ -61,12 +78,12 @@ public final class ConfigMethods {
     public static final Method<ConfigEntryListAllRequest, IndexedGenericConfigEntries> LIST_ALL = new Method<>(
             "ConfigEntry.ListAll",
             Feature.BASELINE,
+            PermissionRules.of(filter(SERVICE), filter(INTENTION), filter(MESH)),
             RateClass.READ,
+            MethodMetrics.NONE.withTimer("config_entry.listAll"),
             Routing.read(),
             ConfigEntryListAllRequestCodec.INSTANCE,
             EntryResponseCodecs.SEVERAL_KINDS);
-
-    static final List<Method<?, ?>> ALL = List.of(APPLY, DELETE, GET, LIST, LIST_ALL);
 
     private ConfigMethods() {}
 

@@ -1,5 +1,13 @@
 package dev.praetor.server.route;
 
+import static dev.praetor.model.acl.rule.Access.READ;
+import static dev.praetor.model.acl.rule.Access.WRITE;
+import static dev.praetor.model.acl.rule.Resource.NODE;
+import static dev.praetor.model.acl.rule.Resource.OPERATOR;
+import static dev.praetor.model.acl.rule.Resource.SERVICE;
+import static dev.praetor.server.route.PermissionRule.filter;
+import static dev.praetor.server.route.PermissionRule.require;
+
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.federation.DatacenterIndexedCheckServiceNodes;
 import dev.praetor.model.federation.DatacenterIndexedCheckServiceNodesCodec;
@@ -14,7 +22,6 @@ import dev.praetor.model.federation.IndexedFederationStatesCodec;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
-import java.util.List;
 
 /** The federation state RPC methods (wire-rpc.md section 5). */
 public final class FederationMethods {
@@ -23,7 +30,9 @@ public final class FederationMethods {
     public static final Method<FederationStateRequest, Boolean> APPLY = new Method<>(
             "FederationState.Apply",
             Feature.BASELINE,
+            PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.EXEMPT,
+            MethodMetrics.NONE,
             Routing.<FederationStateRequest>write()
                     .inPrimary(
                             (_, _, _) -> true,
@@ -36,7 +45,9 @@ public final class FederationMethods {
     public static final Method<FederationStateQuery, FederationStateResponse> GET = new Method<>(
             "FederationState.Get",
             Feature.BASELINE,
+            PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
+            MethodMetrics.NONE,
             Routing.read(FederationStateQuery::targetDatacenter, FederationStateQuery::options),
             FederationStateQueryCodec.INSTANCE,
             FederationStateResponseCodec.INSTANCE);
@@ -45,7 +56,9 @@ public final class FederationMethods {
     public static final Method<DCSpecificRequest, IndexedFederationStates> LIST = new Method<>(
             "FederationState.List",
             Feature.BASELINE,
+            PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
+            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             IndexedFederationStatesCodec.INSTANCE);
@@ -54,12 +67,12 @@ public final class FederationMethods {
     public static final Method<DCSpecificRequest, DatacenterIndexedCheckServiceNodes> LIST_MESH_GATEWAYS = new Method<>(
             "FederationState.ListMeshGateways",
             Feature.BASELINE,
+            PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.EXEMPT,
+            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             DatacenterIndexedCheckServiceNodesCodec.INSTANCE);
-
-    static final List<Method<?, ?>> ALL = List.of(APPLY, GET, LIST, LIST_MESH_GATEWAYS);
 
     private FederationMethods() {}
 }

@@ -1,5 +1,12 @@
 package dev.praetor.server.route;
 
+import static dev.praetor.model.acl.rule.Access.READ;
+import static dev.praetor.model.acl.rule.Access.WRITE;
+import static dev.praetor.model.acl.rule.Resource.INTENTION;
+import static dev.praetor.model.acl.rule.Resource.SERVICE;
+import static dev.praetor.server.route.PermissionRule.check;
+import static dev.praetor.server.route.PermissionRule.filter;
+
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.intention.IndexedIntentionMatches;
 import dev.praetor.model.intention.IndexedIntentionMatchesCodec;
@@ -14,7 +21,6 @@ import dev.praetor.model.intention.IntentionQueryRequestCodec;
 import dev.praetor.model.intention.IntentionRequest;
 import dev.praetor.model.intention.IntentionRequestCodec;
 import dev.praetor.model.wire.Codecs;
-import java.util.List;
 
 /** The intention RPC methods (wire-rpc.md section 5). */
 public final class IntentionMethods {
@@ -23,7 +29,9 @@ public final class IntentionMethods {
     public static final Method<IntentionRequest, String> APPLY = new Method<>(
             "Intention.Apply",
             Feature.BASELINE,
+            PermissionRules.of(check(INTENTION, WRITE)),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("intention.apply"),
             Routing.<IntentionRequest>write().onlyInPrimary((_, _, _) -> true, IntentionMethods::moved),
             IntentionRequestCodec.INSTANCE,
             Codecs.STRING);
@@ -32,7 +40,9 @@ public final class IntentionMethods {
     public static final Method<IntentionQueryRequest, IndexedIntentions> GET = new Method<>(
             "Intention.Get",
             Feature.BASELINE,
+            PermissionRules.of(check(INTENTION, READ)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             IntentionQueryRequestCodec.INSTANCE,
             IndexedIntentionsCodec.INSTANCE);
@@ -41,7 +51,9 @@ public final class IntentionMethods {
     public static final Method<IntentionListRequest, IndexedIntentions> LIST = new Method<>(
             "Intention.List",
             Feature.BASELINE,
+            PermissionRules.of(filter(INTENTION)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             IntentionListRequestCodec.INSTANCE,
             IndexedIntentionsCodec.INSTANCE);
@@ -50,7 +62,9 @@ public final class IntentionMethods {
     public static final Method<IntentionQueryRequest, IndexedIntentionMatches> MATCH = new Method<>(
             "Intention.Match",
             Feature.BASELINE,
+            PermissionRules.of(check(INTENTION, READ)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             IntentionQueryRequestCodec.INSTANCE,
             IndexedIntentionMatchesCodec.INSTANCE);
@@ -59,12 +73,12 @@ public final class IntentionMethods {
     public static final Method<IntentionQueryRequest, IntentionQueryCheckResponse> CHECK = new Method<>(
             "Intention.Check",
             Feature.BASELINE,
+            PermissionRules.of(check(SERVICE, READ)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             IntentionQueryRequestCodec.INSTANCE,
             IntentionQueryCheckResponseCodec.INSTANCE);
-
-    static final List<Method<?, ?>> ALL = List.of(APPLY, GET, LIST, MATCH, CHECK);
 
     private IntentionMethods() {}
 

@@ -4,13 +4,30 @@ import dev.praetor.model.feature.Feature;
 import dev.praetor.model.wire.Codec;
 
 /**
- * An RPC method: its Consul name (such as "KVS.Apply"), rate class, routing, and request and response codecs.
- * {@link AllMethods} lists all methods.
+ * The declaration of an RPC method. Dispatch, ACL enforcement, rate limits and metrics are all driven by it, so nothing
+ * else lists methods by name.
+ *
+ * @param name Consul's name for the method, such as {@code KVS.Apply}
+ * @param feature the feature that every server must support before the method is served
+ * @param permissions the ACL permissions that affect a call
+ * @param rateClass the rate limit that a call counts against
+ * @param metrics the metrics that a call updates
+ * @param routing which server handles a call, and where its token is
  */
 public record Method<Q, R>(
         String name,
         Feature feature,
+        PermissionRules<Q> permissions,
         RateClass rateClass,
+        MethodMetrics metrics,
         Routing<Q> routing,
         Codec<Q> requestCodec,
-        Codec<R> replyCodec) {}
+        Codec<R> replyCodec) {
+
+    public Method {
+        // A call without a token runs with unlimited permissions, so its rules would never deny anything.
+        if (routing.token() == null && !permissions.rules().isEmpty()) {
+            throw new IllegalArgumentException(name + " declares permissions, but its routing extracts no token");
+        }
+    }
+}

@@ -1,5 +1,16 @@
 package dev.praetor.server.route;
 
+import static dev.praetor.model.acl.rule.Access.READ;
+import static dev.praetor.model.acl.rule.Resource.ACL;
+import static dev.praetor.model.acl.rule.Resource.KEY;
+import static dev.praetor.model.acl.rule.Resource.NODE;
+import static dev.praetor.model.acl.rule.Resource.SERVICE;
+import static dev.praetor.model.acl.rule.Resource.SESSION;
+import static dev.praetor.server.route.PermissionRule.check;
+import static dev.praetor.server.route.PermissionRule.filter;
+import static dev.praetor.server.route.PermissionRule.require;
+import static dev.praetor.server.route.PermissionRule.requireIf;
+
 import dev.praetor.model.explain.ExplainAccessRequest;
 import dev.praetor.model.explain.ExplainAccessRequestCodec;
 import dev.praetor.model.explain.ExplainHealthRequest;
@@ -29,7 +40,9 @@ public final class PraetorMethods {
     public static final Method<SearchRequest, IndexedSearchAnswer> SEARCH = new Method<>(
             "Praetor.Search",
             Feature.BASELINE,
+            PermissionRules.of(filter(KEY), filter(NODE), filter(SERVICE), filter(SESSION)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             SearchRequestCodec.INSTANCE,
             IndexedSearchAnswerCodec.INSTANCE);
@@ -38,7 +51,9 @@ public final class PraetorMethods {
     public static final Method<ExplainHealthRequest, IndexedHealthExplanation> EXPLAIN_HEALTH = new Method<>(
             "Praetor.ExplainHealth",
             Feature.BASELINE,
+            PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             ExplainHealthRequestCodec.INSTANCE,
             IndexedHealthExplanationCodec.INSTANCE);
@@ -47,7 +62,9 @@ public final class PraetorMethods {
     public static final Method<ExplainAccessRequest, List<ExplainedAccess>> EXPLAIN_ACCESS = new Method<>(
             "Praetor.ExplainAccess",
             Feature.BASELINE,
+            PermissionRules.of(requireIf(request -> !request.accessorId().isEmpty(), ACL, READ)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             ExplainAccessRequestCodec.INSTANCE,
             Codecs.list(ExplainedAccessCodec.INSTANCE));
@@ -56,12 +73,12 @@ public final class PraetorMethods {
     public static final Method<ExplainListingRequest, IndexedListingExplanation> EXPLAIN_LISTING = new Method<>(
             "Praetor.ExplainListing",
             Feature.BASELINE,
+            PermissionRules.of(require(NODE, READ, ExplainListingRequest::node), check(SERVICE, READ)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             ExplainListingRequestCodec.INSTANCE,
             IndexedListingExplanationCodec.INSTANCE);
-
-    static final List<Method<?, ?>> ALL = List.of(SEARCH, EXPLAIN_HEALTH, EXPLAIN_ACCESS, EXPLAIN_LISTING);
 
     private PraetorMethods() {}
 }

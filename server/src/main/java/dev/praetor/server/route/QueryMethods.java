@@ -1,5 +1,15 @@
 package dev.praetor.server.route;
 
+import static dev.praetor.model.acl.rule.Access.READ;
+import static dev.praetor.model.acl.rule.Access.WRITE;
+import static dev.praetor.model.acl.rule.Resource.ACL;
+import static dev.praetor.model.acl.rule.Resource.NODE;
+import static dev.praetor.model.acl.rule.Resource.QUERY;
+import static dev.praetor.model.acl.rule.Resource.SERVICE;
+import static dev.praetor.server.route.PermissionRule.check;
+import static dev.praetor.server.route.PermissionRule.filter;
+import static dev.praetor.server.route.PermissionRule.redact;
+
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.query.IndexedPreparedQueries;
 import dev.praetor.model.query.IndexedPreparedQueriesCodec;
@@ -18,7 +28,6 @@ import dev.praetor.model.query.PreparedQuerySpecificRequestCodec;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
-import java.util.List;
 
 /** The prepared query RPC methods (wire-rpc.md section 5). */
 public final class QueryMethods {
@@ -27,7 +36,9 @@ public final class QueryMethods {
     public static final Method<PreparedQueryRequest, String> APPLY = new Method<>(
             "PreparedQuery.Apply",
             Feature.BASELINE,
+            PermissionRules.of(check(QUERY, WRITE)),
             RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("prepared-query.apply"),
             Routing.write(),
             PreparedQueryRequestCodec.INSTANCE,
             Codecs.STRING);
@@ -36,7 +47,9 @@ public final class QueryMethods {
     public static final Method<PreparedQuerySpecificRequest, IndexedPreparedQueries> GET = new Method<>(
             "PreparedQuery.Get",
             Feature.BASELINE,
+            PermissionRules.of(check(QUERY, READ), redact(ACL, WRITE)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             PreparedQuerySpecificRequestCodec.INSTANCE,
             IndexedPreparedQueriesCodec.INSTANCE);
@@ -45,7 +58,9 @@ public final class QueryMethods {
     public static final Method<DCSpecificRequest, IndexedPreparedQueries> LIST = new Method<>(
             "PreparedQuery.List",
             Feature.BASELINE,
+            PermissionRules.of(filter(QUERY), redact(ACL, WRITE)),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             IndexedPreparedQueriesCodec.INSTANCE);
@@ -54,7 +69,9 @@ public final class QueryMethods {
     public static final Method<PreparedQueryExecuteRequest, PreparedQueryExplainResponse> EXPLAIN = new Method<>(
             "PreparedQuery.Explain",
             Feature.BASELINE,
+            PermissionRules.of(check(QUERY, READ), redact(ACL, WRITE)),
             RateClass.READ,
+            MethodMetrics.NONE.withTimer("prepared-query.explain"),
             Routing.read(),
             PreparedQueryExecuteRequestCodec.INSTANCE,
             PreparedQueryExplainResponseCodec.INSTANCE);
@@ -63,7 +80,9 @@ public final class QueryMethods {
     public static final Method<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> EXECUTE = new Method<>(
             "PreparedQuery.Execute",
             Feature.BASELINE,
+            PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
+            MethodMetrics.NONE.withTimer("prepared-query.execute"),
             Routing.read(),
             PreparedQueryExecuteRequestCodec.INSTANCE,
             PreparedQueryExecuteResponseCodec.INSTANCE);
@@ -73,12 +92,12 @@ public final class QueryMethods {
             new Method<>(
                     "PreparedQuery.ExecuteRemote",
                     Feature.BASELINE,
+                    PermissionRules.of(filter(NODE), filter(SERVICE)),
                     RateClass.READ,
+                    MethodMetrics.NONE,
                     Routing.read(),
                     PreparedQueryExecuteRemoteRequestCodec.INSTANCE,
                     PreparedQueryExecuteResponseCodec.INSTANCE);
-
-    static final List<Method<?, ?>> ALL = List.of(APPLY, GET, LIST, EXPLAIN, EXECUTE, EXECUTE_REMOTE);
 
     private QueryMethods() {}
 }

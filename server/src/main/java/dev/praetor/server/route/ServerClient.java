@@ -103,6 +103,6 @@ public final class ServerClient {
             return new TryAgainException(LeaderHold.NO_LEADER);
         }
         // Consul sends this request over gRPC, which adds no error prefix.
-        return new RpcException(method.equals(Methods.OPERATOR_TRANSFER_LEADER) ? text : CALLING + text);
+        return new RpcException(method.equals(OperatorMethods.TRANSFER_LEADER) ? text : CALLING + text);
     }
 }

@@ -11,10 +11,11 @@ import dev.praetor.server.auth.Permissions;
  * {@link dev.praetor.consensus.NotLeaderException} if this server turns out not to be the leader and nothing was
  * changed, in which case the router retries.
  *
- * <p>The implementation enforces ACLs: it checks permissions before changing anything and passes them to its reads.
+ * <p>The method's required permissions have already been enforced. The implementation enforces those that the method
+ * declares as checked or filtered; see {@link PermissionRule}.
  */
 @FunctionalInterface
 public interface ServiceMethod<Q, R> {
 
-    Reply<RpcResponse<R>> call(Q request, Permissions rights);
+    Reply<RpcResponse<R>> call(Q request, Permissions permissions);
 }

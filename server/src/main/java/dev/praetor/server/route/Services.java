@@ -1,6 +1,7 @@
 package dev.praetor.server.route;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The RPC methods that a server implements, by name. Immutable once built. */
@@ -51,13 +52,45 @@ public final class Services {
 
         private Builder() {}
 
+        /** Adds a method. Its required permissions are enforced before each call to the implementation. */
         public <Q, R> Builder add(Method<Q, R> method, ServiceMethod<Q, R> service) {
+            return add(method, () -> {}, service);
+        }
+
+        /**
+         * Adds a method that is not always available.
+         *
+         * @param precondition runs before the permission check; throws {@link RpcException} if the method is unavailable
+         */
+        public <Q, R> Builder add(Method<Q, R> method, Runnable precondition, ServiceMethod<Q, R> service) {
             if (AllMethods.find(method.name()) == null) {
                 throw new IllegalArgumentException(
-                        "method is missing in AllMethods, so it would escape rate limits: " + method.name());
+                        "the class that declares " + method.name() + " is missing from AllMethods");
             }
-            if (methods.put(method.name(), new Registered<>(method, service)) != null) {
+            ServiceMethod<Q, R> enforcing = (request, permissions) -> {
+                precondition.run();
+                permissions.enforce(method.permissions(), request);
+                return service.call(request, permissions);
+            };
+            if (methods.put(method.name(), new Registered<>(method, enforcing)) != null) {
                 throw new IllegalArgumentException("method registered twice: " + method.name());
+            }
+            return this;
+        }
+
+        /**
+         * Checks that every declared method has been added.
+         *
+         * @throws IllegalStateException if any is missing
+         */
+        public Builder requireComplete() {
+            List<String> missing = AllMethods.list().stream()
+                    .map(Method::name)
+                    .filter(name -> !methods.containsKey(name))
+                    .sorted()
+                    .toList();
+            if (!missing.isEmpty()) {
+                throw new IllegalStateException("declared methods have no implementation: " + missing);
             }
             return this;
         }

@@ -9,6 +9,7 @@ import dev.praetor.model.acl.ACLPolicySetRequest;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenSetRequest;
+import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.search.IndexedSearchAnswer;
 import dev.praetor.model.wire.JsonMode;
@@ -16,16 +17,16 @@ import dev.praetor.model.wire.JsonReader;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.route.AclMethods;
+import dev.praetor.server.route.AllMethods;
 import dev.praetor.server.route.ConfigMethods;
 import dev.praetor.server.route.FederationMethods;
 import dev.praetor.server.route.IntentionMethods;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.PraetorMethods;
+import dev.praetor.server.route.PermissionRule;
 import dev.praetor.server.route.QueryMethods;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +35,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -42,8 +45,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Tests every RPC method at every access level of its rules, as listed in {@code rights.txt}. A method without a row
- * fails the test.
+ * Tests every RPC method at every access level of its rules, as listed in {@code permissions.txt}, and checks that the
+ * permissions that each method declares are exactly the ones that its rows show.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PermissionsTableTest {
@@ -51,14 +54,17 @@ class PermissionsTableTest {
     private static final String ROOT = "aaaaaaaa-0000-4000-8000-000000000001";
     private static final Map<String, Integer> LEVELS = Map.of("deny", 0, "read", 1, "list", 2, "write", 3);
 
-    private final TestServer server = new TestServer(
-            new AclSettings(true, false, "extend-cache", false, ROOT, UnaryOperator.identity(), Duration.ofMinutes(1)));
-    private final Map<String, Method<?, ?>> methods = methods();
+    private final TestServer defaultServer = startServer(false);
+    private final TestServer keyListServer = startServer(true);
+
+    /** The server of the current row. */
+    private TestServer server = defaultServer;
+
     private final Map<String, String> variables = new TreeMap<>();
     private int tokens;
 
     /** A line of the table. */
-    private record Row(String method, String request, String rule, String access, String without, String further) {
+    private record Row(String method, String request, String rule, String access, String ifDenied, String otherRules) {
 
         static Row of(String line) {
             String[] cells = line.split(" \\| ", -1);
@@ -76,6 +82,12 @@ class PermissionsTableTest {
             return (space < 0 ? rule : rule.substring(0, space)).replace("_prefix", "");
         }
 
+        /** Returns the permission in the format of {@link #describe}. */
+        String permission() {
+            boolean filtered = List.of("hidden", "nothing", "redacted").contains(ifDenied);
+            return resource() + ":" + access + (filtered ? " filters" : " rejects");
+        }
+
         String name() {
             int space = rule.indexOf(' ');
             return space < 0 ? "" : rule.substring(space + 1);
@@ -83,7 +95,8 @@ class PermissionsTableTest {
     }
 
     private static List<Row> rows() throws IOException {
-        try (InputStream in = Objects.requireNonNull(PermissionsTableTest.class.getResourceAsStream("rights.txt"))) {
+        try (InputStream in =
+                Objects.requireNonNull(PermissionsTableTest.class.getResourceAsStream("permissions.txt"))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
@@ -92,39 +105,55 @@ class PermissionsTableTest {
         }
     }
 
-    private static Map<String, Method<?, ?>> methods() {
-        Map<String, Method<?, ?>> methods = new TreeMap<>();
-        Stream.of(
-                        Methods.class,
-                        AclMethods.class,
-                        QueryMethods.class,
-                        ConfigMethods.class,
-                        FederationMethods.class,
-                        IntentionMethods.class,
-                        PraetorMethods.class)
-                .flatMap(each -> Stream.of(each.getFields()))
-                .filter(field -> field.getType() == Method.class)
-                .map(PermissionsTableTest::method)
-                .forEach(method -> methods.put(method.name(), method));
-        return methods;
-    }
-
-    private static Method<?, ?> method(Field field) {
-        try {
-            return (Method<?, ?>) field.get(null);
-        } catch (IllegalAccessException impossible) {
-            throw new AssertionError(impossible);
-        }
+    private static TestServer startServer(boolean keyList) {
+        return new TestServer(new AclSettings(
+                true, false, "extend-cache", keyList, ROOT, UnaryOperator.identity(), Duration.ofMinutes(1)));
     }
 
     @AfterAll
     void close() {
-        server.close();
+        defaultServer.close();
+        keyListServer.close();
     }
 
     @Test
-    void everyMethodHasARow() throws IOException {
-        assertThat(rows()).extracting(Row::method).containsAll(methods.keySet());
+    void everyMethodDeclaresThePermissionsInItsRows() throws IOException {
+        Map<String, List<Row>> rows = rows().stream().collect(Collectors.groupingBy(Row::method));
+        assertThat(rows.keySet())
+                .hasSameElementsAs(AllMethods.list().stream().map(Method::name).toList());
+        SoftAssertions.assertSoftly(softly ->
+                rows.forEach((name, ofMethod) -> softly.assertThat(method(name).permissions().rules().stream()
+                                .map(PermissionsTableTest::describe)
+                                .sorted()
+                                .toList())
+                        .as(name)
+                        .isEqualTo(ofMethod.stream()
+                                .filter(row -> !row.open())
+                                .map(Row::permission)
+                                .distinct()
+                                .sorted()
+                                .toList())));
+    }
+
+    private static String describe(PermissionRule<?> rule) {
+        return rule.resource().text() + ":" + rule.access().text()
+                + (rule instanceof PermissionRule.Filtered ? " filters" : " rejects");
+    }
+
+    private static Method<?, ?> method(String name) {
+        return Objects.requireNonNull(AllMethods.find(name), name);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> openMethodsNeedNoPermissions() throws IOException {
+        return rows().stream()
+                .filter(Row::open)
+                .map(row -> DynamicTest.dynamicTest(row.method(), () -> {
+                    server = defaultServer;
+                    assertThat(outcome(row, token("")))
+                            .doesNotContain("lacks permission")
+                            .isNotEqualTo("hidden");
+                }));
     }
 
     @TestFactory
@@ -136,7 +165,12 @@ class PermissionsTableTest {
     }
 
     private void check(Row row) {
-        List<String> levels = new ArrayList<>(List.of("", "deny", "read", "write"));
+        server = row.access().equals("list") ? keyListServer : defaultServer;
+        List<String> levels = new ArrayList<>(List.of("read", "write"));
+        // Below read access, the request fails or is filtered, which other rows cover.
+        if (!row.ifDenied().equals("redacted")) {
+            levels.addAll(List.of("", "deny"));
+        }
         if (row.resource().equals("key")) {
             levels.add("list");
         }
@@ -145,10 +179,10 @@ class PermissionsTableTest {
                     && Objects.requireNonNull(LEVELS.get(level)) >= Objects.requireNonNull(LEVELS.get(row.access()));
             for (String rules : rules(row, level)) {
                 prepare();
-                ACLToken token = token(rules + "\n" + row.further());
+                ACLToken token = token(rules + "\n" + row.otherRules());
                 assertThat(outcome(row, token))
                         .as("%s with: %s", row, rules)
-                        .isEqualTo(allowed ? "" : expected(row, token));
+                        .isEqualTo(allowed ? "" : expected(row, level, token));
             }
         }
     }
@@ -173,25 +207,29 @@ class PermissionsTableTest {
                 : List.of(kind + " \"" + row.name() + "\"" + body, beginning);
     }
 
-    private static String expected(Row row, ACLToken token) {
-        return switch (row.without()) {
-            case "hidden", "nothing" -> row.without();
+    private static String expected(Row row, String level, ACLToken token) {
+        String target = row.name().isEmpty() ? "" : " on \"" + row.name() + "\"";
+        if (row.ifDenied().equals("stored") && !level.equals("read")) {
+            target = " on the existing " + row.resource() + " that the request refers to";
+        }
+        return switch (row.ifDenied()) {
+            case "hidden", "nothing", "redacted" -> row.ifDenied();
             case "bare" -> "Permission denied";
             default ->
                 "Permission denied: token with AccessorID '" + token.accessorId() + "' lacks permission '"
                         + row.resource()
                         + ":" + row.access() + "'"
-                        + (row.name().isEmpty() ? "" : " on \"" + row.name() + "\"");
+                        + target;
         };
     }
 
     /** Returns an empty string if the call fully succeeds; otherwise the error, or a marker for filtered results. */
     private String outcome(Row row, ACLToken token) {
-        return outcome(Objects.requireNonNull(methods.get(row.method())), row.request(), token);
+        return outcome(method(row.method()), row, token);
     }
 
-    private <Q, R> String outcome(Method<Q, R> method, String request, ACLToken token) {
-        TestServer.Call<R> call = server.start(method, read(method, request, token.secretId()));
+    private <Q, R> String outcome(Method<Q, R> method, Row row, ACLToken token) {
+        TestServer.Call<R> call = server.start(method, read(method, row.request(), token.secretId()));
         if (call.failed()) {
             return call.error().contains("Permission denied") ? call.error() : "";
         }
@@ -200,6 +238,9 @@ class PermissionsTableTest {
         if (refusal >= 0) {
             return reply.substring(refusal, reply.indexOf("\"}", refusal)).replace("\\\"", "\"");
         }
+        if (row.ifDenied().equals("redacted")) {
+            return reply.contains("\\u003chidden\\u003e") ? "redacted" : "";
+        }
         if (call.value() instanceof IndexedSearchAnswer search) {
             // Whether a search is flagged as filtered depends on the rules alone.
             return search.answer().matches().isEmpty() ? "hidden" : "";
@@ -207,7 +248,7 @@ class PermissionsTableTest {
         if (reply.contains("\"ServiceNodes\":[]") && reply.contains("\"KnownLeader\":false")) {
             return "nothing";
         }
-        boolean empty = reply.contains("\"Results\":[]");
+        boolean empty = row.ifDenied().equals("hidden") && reply.contains("\"Results\":[]");
         return reply.contains("\"ResultsFilteredByACLs\":true") || empty ? "hidden" : "";
     }
 
@@ -256,18 +297,23 @@ class PermissionsTableTest {
                 FederationMethods.APPLY,
                 "{\"Op\": \"upsert\", \"State\": {\"Datacenter\": \"dc9\", \"MeshGateways\": ["
                         + "{\"Node\": {\"Node\": \"n1\"}, \"Service\": {\"Service\": \"gate\"}}]}}");
-        String before = variables.get("query");
-        if (before != null) {
-            // A row may have deleted it.
-            server.start(
-                    QueryMethods.APPLY,
-                    read(QueryMethods.APPLY, "{\"Op\": \"delete\", \"Query\": {\"ID\": \"" + before + "\"}}", ROOT));
+        asRoot(ConfigMethods.APPLY, "{\"Entry\": {\"Kind\": \"tcp-route\", \"Name\": \"route\"}}");
+        variables.put("query", replaceQuery("find", ""));
+        variables.put("queryWithToken", replaceQuery("with-token", ROOT));
+    }
+
+    /** Creates a prepared query, replacing any with the same name, and returns its ID. */
+    private String replaceQuery(String name, String secret) {
+        List<PreparedQuery> queries = asRoot(QueryMethods.LIST, "{}").queries();
+        for (PreparedQuery query : Objects.requireNonNullElse(queries, List.<PreparedQuery>of())) {
+            if (query.name().equals(name)) {
+                asRoot(QueryMethods.APPLY, "{\"Op\": \"delete\", \"Query\": {\"ID\": \"" + query.id() + "\"}}");
+            }
         }
-        variables.put(
-                "query",
-                asRoot(
-                        QueryMethods.APPLY,
-                        "{\"Op\": \"create\", \"Query\": {\"Name\": \"find\", \"Service\": {\"Service\": \"web\"}}}"));
+        return asRoot(
+                QueryMethods.APPLY,
+                "{\"Op\": \"create\", \"Query\": {\"Name\": \"" + name + "\", \"Token\": \"" + secret
+                        + "\", \"Service\": {\"Service\": \"web\"}}}");
     }
 
     private ACLToken token(String rules) {

@@ -17,11 +17,12 @@ import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.command.CommandType;
 import dev.praetor.state.command.MessageType;
 import dev.praetor.state.snapshot.RestoreSteps;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -43,7 +44,7 @@ final class CommandFuzzTest {
     private static final int STEPS_BETWEEN_COMPARISONS = 20;
 
     /** Commands with many fields get more of the steps. */
-    private static final List<MessageType> RICH =
+    private static final List<CommandType> RICH =
             List.of(MessageType.REGISTER, MessageType.TXN, MessageType.CONFIG_ENTRY, MessageType.SESSION);
 
     private final long seed = Long.getLong("praetor.seed", 1);
@@ -54,21 +55,23 @@ final class CommandFuzzTest {
     @Test
     @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void survivesEveryCommandType() throws IOException, InterruptedException {
-        Set<MessageType> effective = EnumSet.noneOf(MessageType.class);
+        Set<CommandType> effective = new HashSet<>();
         for (int cluster = 0; cluster < CLUSTERS; cluster++) {
             try (ReplicatedServer server = new ReplicatedServer()) {
                 run(server, "seed " + seed + ", cluster " + cluster);
                 effective.addAll(server.effective);
             }
         }
-        assertThat(effective).as("types whose generator reached the state").containsExactly(MessageType.values());
+        assertThat(effective)
+                .as("types whose generator reached the state")
+                .containsExactlyInAnyOrder(MessageType.values());
     }
 
     private void run(ReplicatedServer server, String name) throws IOException, InterruptedException {
         Map<String, Long> failedTasks = Tasks.failures();
         for (int step = 1; step <= STEPS; step++) {
-            List<MessageType> types = random.nextInt(3) == 0 ? RICH : List.of(MessageType.values());
-            MessageType type = types.get(random.nextInt(types.size()));
+            List<CommandType> types = random.nextInt(3) == 0 ? RICH : List.of(MessageType.values());
+            CommandType type = types.get(random.nextInt(types.size()));
             Generators.Input input = generators.next(type);
             boolean validated = input.call() != null && random.nextBoolean();
             try {
@@ -108,7 +111,7 @@ final class CommandFuzzTest {
     }
 
     @SuppressWarnings("unchecked") // a generator returns the request of its type
-    private void propose(ReplicatedServer server, MessageType type, Record generated) throws InterruptedException {
+    private void propose(ReplicatedServer server, CommandType type, Record generated) throws InterruptedException {
         Record request = mutated(generated, (Codec<Record>) type.codec());
         if (request instanceof ConfigEntryRequest write) {
             if (write.entry() == null) {

@@ -94,7 +94,7 @@ import dev.praetor.server.route.IntentionMethods;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.QueryMethods;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.command.CommandType;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
@@ -149,88 +149,87 @@ final class Generators {
         return "aaaaaaaa-0000-4000-8000-00000000000" + number;
     }
 
-    /** The switch has no default, so a new command type does not compile until it has a generator. */
-    Input next(MessageType type) {
-        return switch (type) {
-            case REGISTER -> both(Methods.CATALOG_REGISTER, register());
-            case DEREGISTER ->
+    Input next(CommandType type) {
+        return switch (type.name()) {
+            case "REGISTER" -> both(Methods.CATALOG_REGISTER, register());
+            case "DEREGISTER" ->
                 both(
                         Methods.CATALOG_DEREGISTER,
                         new DeregisterRequest("dc1", node(), any("", name()), any("", "c"), "", TOKEN));
-            case KVS -> both(Methods.KVS_APPLY, new KVSRequest("dc1", keyVerb(), entry(), TOKEN));
-            case SESSION -> input(session(id()), Methods.SESSION_APPLY, session(any("", id())));
-            case TOMBSTONE -> new Input(new TombstoneRequest("dc1", "reap", random.nextInt(500), TOKEN), null);
-            case COORDINATES ->
+            case "KVS" -> both(Methods.KVS_APPLY, new KVSRequest("dc1", keyVerb(), entry(), TOKEN));
+            case "SESSION" -> input(session(id()), Methods.SESSION_APPLY, session(any("", id())));
+            case "TOMBSTONE" -> new Input(new TombstoneRequest("dc1", "reap", random.nextInt(500), TOKEN), null);
+            case "COORDINATES" ->
                 input(
                         new CoordinateBatch(List.of(new Coordinate(node(), "", "", coordinate()))),
                         Methods.COORDINATE_UPDATE,
                         new CoordinateUpdateRequest("dc1", node(), "", coordinate(), TOKEN));
-            case PREPARED_QUERY -> input(query(id()), QueryMethods.APPLY, query(any("", id())));
-            case TXN ->
+            case "PREPARED_QUERY" -> input(query(id()), QueryMethods.APPLY, query(any("", id())));
+            case "TXN" ->
                 both(Methods.TXN_APPLY, new TxnRequest("dc1", List.of(operation(), operation(), operation()), TOKEN));
-            case AUTOPILOT ->
+            case "AUTOPILOT" ->
                 both(
                         Methods.OPERATOR_AUTOPILOT_SET_CONFIGURATION,
                         new AutopilotSetConfigRequest("dc1", AutopilotConfig.DEFAULT, random.nextBoolean(), TOKEN));
-            case ACL_BOOTSTRAP ->
+            case "ACL_BOOTSTRAP" ->
                 input(
                         new ACLTokenBootstrapRequest(token(), random.nextInt(20)),
                         AclMethods.BOOTSTRAP,
                         new ACLInitialTokenBootstrapRequest(id(), "dc1", TestServer.DEFAULT));
-            case ACL_TOKEN_SET ->
+            case "ACL_TOKEN_SET" ->
                 input(
                         new ACLTokenBatchSetRequest(
                                 List.of(token(), token()), false, random.nextBoolean(), false, random.nextBoolean()),
                         AclMethods.TOKEN_SET,
                         new ACLTokenSetRequest(token(), random.nextBoolean(), "dc1", TOKEN));
-            case ACL_TOKEN_DELETE ->
+            case "ACL_TOKEN_DELETE" ->
                 input(
                         new ACLTokenBatchDeleteRequest(List.of(id())),
                         AclMethods.TOKEN_DELETE,
                         new ACLTokenDeleteRequest(id(), "dc1", TOKEN));
-            case ACL_POLICY_SET ->
+            case "ACL_POLICY_SET" ->
                 input(
                         new ACLPolicyBatchSetRequest(List.of(policy(id()), policy(id()))),
                         AclMethods.POLICY_SET,
                         new ACLPolicySetRequest(policy(any("", id())), "dc1", TOKEN));
-            case ACL_POLICY_DELETE ->
+            case "ACL_POLICY_DELETE" ->
                 input(
                         new ACLPolicyBatchDeleteRequest(List.of(id())),
                         AclMethods.POLICY_DELETE,
                         new ACLPolicyDeleteRequest(id(), "dc1", TOKEN));
-            case ACL_ROLE_SET ->
+            case "ACL_ROLE_SET" ->
                 input(
                         new ACLRoleBatchSetRequest(List.of(role(id()), role(id())), random.nextBoolean()),
                         AclMethods.ROLE_SET,
                         new ACLRoleSetRequest(role(any("", id())), "dc1", TOKEN));
-            case ACL_ROLE_DELETE ->
+            case "ACL_ROLE_DELETE" ->
                 input(
                         new ACLRoleBatchDeleteRequest(List.of(id())),
                         AclMethods.ROLE_DELETE,
                         new ACLRoleDeleteRequest(id(), "dc1", TOKEN));
-            case ACL_BINDING_RULE_SET ->
+            case "ACL_BINDING_RULE_SET" ->
                 input(
                         new ACLBindingRuleBatchSetRequest(List.of(rule(id()), rule(id()))),
                         AclMethods.BINDING_RULE_SET,
                         new ACLBindingRuleSetRequest(rule(any("", id())), "dc1", TOKEN));
-            case ACL_BINDING_RULE_DELETE ->
+            case "ACL_BINDING_RULE_DELETE" ->
                 input(
                         new ACLBindingRuleBatchDeleteRequest(List.of(id())),
                         AclMethods.BINDING_RULE_DELETE,
                         new ACLBindingRuleDeleteRequest(id(), "dc1", TOKEN));
-            case ACL_AUTH_METHOD_SET ->
+            case "ACL_AUTH_METHOD_SET" ->
                 input(
                         new ACLAuthMethodBatchSetRequest(List.of(authMethod(), authMethod())),
                         AclMethods.AUTH_METHOD_SET,
                         new ACLAuthMethodSetRequest(authMethod(), "dc1", TOKEN));
-            case ACL_AUTH_METHOD_DELETE ->
+            case "ACL_AUTH_METHOD_DELETE" ->
                 input(
                         new ACLAuthMethodBatchDeleteRequest(List.of(name())),
                         AclMethods.AUTH_METHOD_DELETE,
                         new ACLAuthMethodDeleteRequest(name(), "dc1", TOKEN));
-            case FEDERATION_STATE -> both(FederationMethods.APPLY, federationState());
-            case CONFIG_ENTRY -> config();
-            case SYSTEM_METADATA ->
+            case "FEDERATION_STATE" -> both(FederationMethods.APPLY, federationState());
+            case "CONFIG_ENTRY" -> config();
+            case "SYSTEM_METADATA" ->
                 input(
                         new SystemMetadataRequest(
                                 "dc1",
@@ -239,7 +238,7 @@ final class Generators {
                                 TOKEN),
                         Methods.CATALOG_REMOVE,
                         new RemoveRequest("dc1", node(), name(), true, TOKEN));
-            case RESTORE ->
+            case "RESTORE" ->
                 new Input(
                         new RestoreRequest(
                                 id(),
@@ -247,6 +246,7 @@ final class Generators {
                                 random.nextInt(2),
                                 Bytes.of(name())),
                         null);
+            default -> throw new AssertionError("no generator for " + type);
         };
     }
 

@@ -29,7 +29,7 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.Tables;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.command.CommandType;
 import dev.praetor.state.snapshot.InternalSnapshot;
 import dev.praetor.state.snapshot.RestoreSteps;
 import dev.praetor.state.snapshot.StateStreamWriter;
@@ -41,7 +41,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -62,7 +62,7 @@ final class ReplicatedServer implements AutoCloseable {
     final ServerNode leader;
 
     /** The types of the commands that changed something. */
-    final Set<MessageType> effective = EnumSet.noneOf(MessageType.class);
+    final Set<CommandType> effective = new HashSet<>();
 
     private final ManualTimers timers;
     private final StateMachine follower = new StateMachine();

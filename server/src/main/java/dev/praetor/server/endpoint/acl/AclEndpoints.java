@@ -7,13 +7,11 @@ import dev.praetor.model.acl.ACLAuthMethodResponse;
 import dev.praetor.model.acl.ACLBindingRule;
 import dev.praetor.model.acl.ACLBindingRuleListResponse;
 import dev.praetor.model.acl.ACLBindingRuleResponse;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.method.MethodTools;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.replication.AclReplicationTracker;
 import dev.praetor.server.route.AclMethods;
+import dev.praetor.server.route.AllMethods;
 import dev.praetor.server.route.Method;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
@@ -61,7 +59,7 @@ public final class AclEndpoints {
             Executor blocking,
             String datacenter) {
         if (!tools.settings().enabled()) {
-            AclMethods.ALL.forEach(method -> refuse(services, method));
+            AllMethods.declaredIn(AclMethods.class).forEach(method -> refuse(services, method));
             return;
         }
         AclEndpoints endpoints = new AclEndpoints(services, tools, watches, status);
@@ -70,8 +68,8 @@ public final class AclEndpoints {
         Bootstrap bootstrap = new Bootstrap(tools, resetFile);
         Logins logins = new Logins(tools, validators, tokens, datacenter);
         endpoints.add(AclMethods.BOOTSTRAP, (request, _) -> bootstrap.call(request));
-        endpoints.addOfLogins(AclMethods.LOGIN, (request, _) -> logins.login(request));
-        endpoints.addOfLogins(AclMethods.LOGOUT, (request, _) -> logins.logout(request));
+        endpoints.addForLogins(AclMethods.LOGIN, (request, _) -> logins.login(request));
+        endpoints.addForLogins(AclMethods.LOGOUT, (request, _) -> logins.logout(request));
         endpoints.addTokens(tokens);
         endpoints.addPolicies();
         endpoints.addRoles();
@@ -84,21 +82,22 @@ public final class AclEndpoints {
         services.add(method, (_, _) -> Reply.failed(new RpcException("ACL support disabled")));
     }
 
-    /** Responses do not share their encoding, because a token's visible fields depend on the caller. */
     private <Q, R> void add(Method<Q, R> method, ServiceMethod<Q, R> service) {
-        services.add(
-                method, (request, rights) -> service.call(request, rights).map(answer -> Answers.own(answer.value())));
+        services.add(method, unshared(service));
     }
 
-    /**
-     * Adds a method related to auth methods. These require token replication, because logins usually create local
-     * tokens.
-     */
-    private <Q, R> void addOfLogins(Method<Q, R> method, ServiceMethod<Q, R> service) {
-        add(method, (request, rights) -> {
-            tools.requireTokens("Token replication is required for auth methods to function");
-            return service.call(request, rights);
-        });
+    /** Auth methods require token replication, because logins usually create local tokens. */
+    private <Q, R> void addForLogins(Method<Q, R> method, ServiceMethod<Q, R> service) {
+        services.add(
+                method,
+                () -> tools.requireTokens("Token replication is required for auth methods to function"),
+                unshared(service));
+    }
+
+    /** Responses do not share their encoding, because a token's visible fields depend on the caller. */
+    private static <Q, R> ServiceMethod<Q, R> unshared(ServiceMethod<Q, R> service) {
+        return (request, permissions) ->
+                service.call(request, permissions).map(response -> Answers.own(response.value()));
     }
 
     private void addTokens(TokenWriter tokens) {
@@ -140,8 +139,7 @@ public final class AclEndpoints {
     }
 
     private void addBindingRules(BindingRuleWriter writer) {
-        addOfLogins(AclMethods.BINDING_RULE_READ, (request, rights) -> {
-            requireRead(rights);
+        addForLogins(AclMethods.BINDING_RULE_READ, (request, rights) -> {
             AclIds.require(request.bindingRuleId(), "binding rule");
             return watches.read(
                     Read.row(
@@ -150,8 +148,7 @@ public final class AclEndpoints {
                             .allowedBy(rights),
                     request.options());
         });
-        addOfLogins(AclMethods.BINDING_RULE_LIST, (request, rights) -> {
-            requireRead(rights);
+        addForLogins(AclMethods.BINDING_RULE_LIST, (request, rights) -> {
             return watches.read(
                     Read.listing(
                                     new ListAclRows<>(AclTables.BINDING_RULES),
@@ -160,13 +157,12 @@ public final class AclEndpoints {
                             .allowedBy(rights),
                     request.options());
         });
-        addOfLogins(AclMethods.BINDING_RULE_SET, writer::set);
-        addOfLogins(AclMethods.BINDING_RULE_DELETE, writer::delete);
+        addForLogins(AclMethods.BINDING_RULE_SET, writer::set);
+        addForLogins(AclMethods.BINDING_RULE_DELETE, writer::delete);
     }
 
     private void addAuthMethods(AuthMethodWriter writer) {
-        addOfLogins(AclMethods.AUTH_METHOD_READ, (request, rights) -> {
-            requireRead(rights);
+        addForLogins(AclMethods.AUTH_METHOD_READ, (request, rights) -> {
             return watches.read(
                     Read.row(
                                     new GetAclRow<>(AclTables.AUTH_METHODS, null, request.authMethodName()),
@@ -174,8 +170,7 @@ public final class AclEndpoints {
                             .allowedBy(rights),
                     request.options());
         });
-        addOfLogins(AclMethods.AUTH_METHOD_LIST, (request, rights) -> {
-            requireRead(rights);
+        addForLogins(AclMethods.AUTH_METHOD_LIST, (request, rights) -> {
             return watches.read(
                     Read.listing(
                                     new ListAclRows<>(AclTables.AUTH_METHODS),
@@ -194,12 +189,8 @@ public final class AclEndpoints {
                             .allowedBy(rights),
                     request.options());
         });
-        addOfLogins(AclMethods.AUTH_METHOD_SET, writer::set);
-        addOfLogins(AclMethods.AUTH_METHOD_DELETE, writer::delete);
-    }
-
-    private static void requireRead(Permissions rights) {
-        rights.require(Resource.ACL, Access.READ);
+        addForLogins(AclMethods.AUTH_METHOD_SET, writer::set);
+        addForLogins(AclMethods.AUTH_METHOD_DELETE, writer::delete);
     }
 
     /** Selects the binding rules of an auth method, or all rules if the name is empty. */

@@ -16,7 +16,7 @@ import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.GetAclRow;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.command.CommandType;
 import dev.praetor.state.table.Index;
 import dev.praetor.state.table.Table;
 import java.time.Instant;
@@ -104,11 +104,11 @@ public record AclTools(
      * @param what the operation, for the error message, such as {@code policy upsert}
      * @param id the row's ID
      */
-    <R> Reply<RpcResponse<R>> write(MessageType type, Record command, String what, Table<R> table, String id) {
+    <R> Reply<RpcResponse<R>> write(CommandType type, Record command, String what, Table<R> table, String id) {
         return propose(type, command, what).map(_ -> Answers.own(written(table, id)));
     }
 
-    Reply<?> propose(MessageType type, Record command, String what) {
+    Reply<?> propose(CommandType type, Record command, String what) {
         return proposals.propose(type, command, "Failed to apply " + what + " request: ");
     }
 

@@ -8,8 +8,6 @@ import dev.praetor.model.acl.ACLAuthMethodBatchDeleteRequest;
 import dev.praetor.model.acl.ACLAuthMethodBatchSetRequest;
 import dev.praetor.model.acl.ACLAuthMethodDeleteRequest;
 import dev.praetor.model.acl.ACLAuthMethodSetRequest;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.method.MethodException;
 import dev.praetor.server.endpoint.Answers;
@@ -37,7 +35,6 @@ final class AuthMethodWriter {
     }
 
     Reply<RpcResponse<ACLAuthMethod>> set(ACLAuthMethodSetRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.WRITE);
         ACLAuthMethod method = request.authMethod();
         requireValid(method);
         return validators.work(() -> check(method)).then(checked -> write(checked));
@@ -93,7 +90,6 @@ final class AuthMethodWriter {
 
     /** Also deletes the auth method's tokens and binding rules. */
     Reply<RpcResponse<Boolean>> delete(ACLAuthMethodDeleteRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.WRITE);
         tools.existing(AclTables.AUTH_METHODS, request.authMethodName(), "auth method");
         return tools.propose(
                         MessageType.ACL_AUTH_METHOD_DELETE,

@@ -8,8 +8,6 @@ import dev.praetor.model.acl.ACLBindingRuleBatchSetRequest;
 import dev.praetor.model.acl.ACLBindingRuleBuilder;
 import dev.praetor.model.acl.ACLBindingRuleDeleteRequest;
 import dev.praetor.model.acl.ACLBindingRuleSetRequest;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.method.BindingRule;
 import dev.praetor.server.auth.method.Bindings;
@@ -32,7 +30,6 @@ final class BindingRuleWriter {
     }
 
     Reply<RpcResponse<ACLBindingRule>> set(ACLBindingRuleSetRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.WRITE);
         ACLBindingRule rule = request.bindingRule();
         if (rule.id().isEmpty()) {
             rule = ACLBindingRuleBuilder.from(rule).id(tools.newId()).build();
@@ -84,7 +81,6 @@ final class BindingRuleWriter {
     }
 
     Reply<RpcResponse<Boolean>> delete(ACLBindingRuleDeleteRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.WRITE);
         AclIds.require(request.bindingRuleId(), "binding rule");
         tools.existing(AclTables.BINDING_RULES, request.bindingRuleId(), "binding rule");
         return tools.propose(

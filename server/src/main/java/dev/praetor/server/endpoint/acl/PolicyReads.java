@@ -9,8 +9,6 @@ import dev.praetor.model.acl.ACLPolicyListRequest;
 import dev.praetor.model.acl.ACLPolicyListResponse;
 import dev.praetor.model.acl.ACLPolicyListStub;
 import dev.praetor.model.acl.ACLPolicyResponse;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.watch.Read;
@@ -24,7 +22,6 @@ import java.util.Set;
 record PolicyReads(Watches watches) {
 
     Reply<RpcResponse<ACLPolicyResponse>> one(ACLPolicyGetRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.READ);
         boolean byName = request.policyId().isEmpty();
         if (!byName) {
             AclIds.require(request.policyId(), "policy");
@@ -41,7 +38,6 @@ record PolicyReads(Watches watches) {
     }
 
     Reply<RpcResponse<ACLPolicyListResponse>> list(ACLPolicyListRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.READ);
         return watches.read(
                 Read.listing(
                                 new ListAclRows<>(AclTables.POLICIES, AclTables.POLICIES_BY_NAME),
@@ -63,7 +59,6 @@ record PolicyReads(Watches watches) {
 
     /** Returns policies for replication to another datacenter. */
     Reply<RpcResponse<ACLPolicyBatchResponse>> batch(ACLPolicyBatchGetRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.READ);
         Set<String> wanted = request.policyIds() == null ? Set.of() : Set.copyOf(request.policyIds());
         return watches.read(
                 Read.listing(

@@ -9,8 +9,6 @@ import dev.praetor.model.acl.ACLPolicyBatchSetRequest;
 import dev.praetor.model.acl.ACLPolicyBuilder;
 import dev.praetor.model.acl.ACLPolicyDeleteRequest;
 import dev.praetor.model.acl.ACLPolicySetRequest;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.acl.rule.RuleSet;
 import dev.praetor.model.acl.rule.RulesException;
 import dev.praetor.server.auth.ContentHash;
@@ -42,7 +40,6 @@ final class PolicyWriter {
     }
 
     Reply<RpcResponse<ACLPolicy>> set(ACLPolicySetRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.WRITE);
         ACLPolicy policy = request.policy();
         requireName(policy.name());
         ACLPolicy sameName = tools.find(AclTables.POLICIES, AclTables.POLICIES_BY_NAME, policy.name());
@@ -131,7 +128,6 @@ final class PolicyWriter {
 
     /** Tokens and roles keep their now dangling links to the policy. */
     Reply<RpcResponse<String>> delete(ACLPolicyDeleteRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.WRITE);
         AclIds.require(request.policyId(), "policy");
         ACLPolicy policy = tools.existing(AclTables.POLICIES, request.policyId(), "policy");
         if (Builtin.isPolicy(policy.id())) {

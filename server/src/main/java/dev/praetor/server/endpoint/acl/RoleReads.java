@@ -9,8 +9,6 @@ import dev.praetor.model.acl.ACLRoleGetRequest;
 import dev.praetor.model.acl.ACLRoleListRequest;
 import dev.praetor.model.acl.ACLRoleListResponse;
 import dev.praetor.model.acl.ACLRoleResponse;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.watch.Read;
@@ -27,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 record RoleReads(Watches watches) {
 
     Reply<RpcResponse<ACLRoleResponse>> one(ACLRoleGetRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.READ);
         boolean byName = request.roleId().isEmpty();
         if (!byName) {
             AclIds.require(request.roleId(), "role");
@@ -44,7 +41,6 @@ record RoleReads(Watches watches) {
     }
 
     Reply<RpcResponse<ACLRoleListResponse>> list(ACLRoleListRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.READ);
         if (!request.policy().isEmpty()) {
             AclIds.require(request.policy(), "role");
         }
@@ -59,7 +55,6 @@ record RoleReads(Watches watches) {
 
     /** Returns roles for replication to another datacenter. */
     Reply<RpcResponse<ACLRoleBatchResponse>> batch(ACLRoleBatchGetRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.READ);
         Set<String> wanted = request.roleIds() == null ? Set.of() : Set.copyOf(request.roleIds());
         return watches.read(
                 Read.listing(

@@ -9,8 +9,6 @@ import dev.praetor.model.acl.ACLRoleBatchSetRequest;
 import dev.praetor.model.acl.ACLRoleBuilder;
 import dev.praetor.model.acl.ACLRoleDeleteRequest;
 import dev.praetor.model.acl.ACLRoleSetRequest;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.server.auth.ContentHash;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
@@ -36,7 +34,6 @@ final class RoleWriter {
     }
 
     Reply<RpcResponse<ACLRole>> set(ACLRoleSetRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.WRITE);
         ACLRole role = request.role();
         if (role.name().isEmpty()) {
             throw new RpcException("Invalid Role: no Name is set");
@@ -77,7 +74,6 @@ final class RoleWriter {
 
     /** Tokens keep their now dangling links to the role. */
     Reply<RpcResponse<String>> delete(ACLRoleDeleteRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.WRITE);
         AclIds.require(request.roleId(), "role");
         ACLRole role = tools.existing(AclTables.ROLES, request.roleId(), "role");
         return tools.propose(

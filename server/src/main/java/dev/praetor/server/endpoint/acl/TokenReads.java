@@ -69,7 +69,6 @@ final class TokenReads {
     private Reply<RpcResponse<ACLTokenResponse>> read(
             ACLTokenGetRequest request, boolean bySecret, Permissions rights) {
         if (!bySecret) {
-            rights.require(Resource.ACL, Access.READ);
             AclIds.require(request.tokenId(), "token");
         }
         boolean whole = bySecret || rights.allows(Resource.ACL, Access.WRITE, "");
@@ -120,7 +119,6 @@ final class TokenReads {
     }
 
     Reply<RpcResponse<ACLTokenListResponse>> list(ACLTokenListRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.READ);
         if (!request.policy().isEmpty()) {
             AclIds.require(request.policy(), "token");
         }
@@ -218,7 +216,6 @@ final class TokenReads {
 
     /** Returns tokens for replication to another datacenter. */
     Reply<RpcResponse<ACLTokenBatchResponse>> batch(ACLTokenBatchGetRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.READ);
         boolean whole = rights.allows(Resource.ACL, Access.WRITE, "");
         Set<String> wanted = request.accessorIds() == null ? Set.of() : Set.copyOf(request.accessorIds());
         return watches.read(

@@ -8,8 +8,6 @@ import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenDeleteRequest;
 import dev.praetor.model.acl.ACLTokenSetRequest;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.server.auth.ContentHash;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.PermissionsFactory;
@@ -39,7 +37,6 @@ final class TokenWriter {
     }
 
     Reply<RpcResponse<ACLToken>> set(ACLTokenSetRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.WRITE);
         ACLToken token = request.aclToken();
         if (token.local()) {
             tools.requireTokens("Local tokens are disabled");
@@ -171,7 +168,6 @@ final class TokenWriter {
 
     /** Creates a token with the same links as another token. */
     Reply<RpcResponse<ACLToken>> clone(ACLTokenSetRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.WRITE);
         ACLToken source = unexpired(request.aclToken().accessorId());
         if (source == null) {
             throw new RpcException("token does not exist: ACL not found");
@@ -195,7 +191,6 @@ final class TokenWriter {
     }
 
     Reply<RpcResponse<String>> delete(ACLTokenDeleteRequest request, Permissions rights) {
-        rights.require(Resource.ACL, Access.WRITE);
         String accessor = request.tokenId();
         if (!Uuids.isValid(accessor)) {
             throw new RpcException("Accessor ID is missing or an invalid UUID");

@@ -1,8 +1,6 @@
 package dev.praetor.server.endpoint.coordinate;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.coordinate.IndexedCoordinates;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.server.auth.Permissions;
@@ -23,7 +21,6 @@ public final class CoordinateNode implements ServiceMethod<NodeSpecificRequest, 
 
     @Override
     public Reply<RpcResponse<IndexedCoordinates>> call(NodeSpecificRequest request, Permissions rights) {
-        rights.require(Resource.NODE, Access.READ, request.node());
         return watches.read(
                 Read.row(new ListNodeCoordinates(request.node()), IndexedCoordinates::new)
                         .allowedBy(rights),

@@ -2,8 +2,6 @@ package dev.praetor.server.endpoint.event;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.event.EventFireRequest;
 import dev.praetor.model.event.EventFireResponse;
 import dev.praetor.model.request.QueryMetaCodec;
@@ -11,7 +9,6 @@ import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.events.EventBroadcast;
 import dev.praetor.server.events.EventNames;
-import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServiceMethod;
 
@@ -26,9 +23,6 @@ public final class InternalEventFire implements ServiceMethod<EventFireRequest, 
 
     @Override
     public Reply<RpcResponse<EventFireResponse>> call(EventFireRequest request, Permissions rights) {
-        if (!rights.allows(Resource.EVENT, Access.WRITE, request.name())) {
-            return Reply.failed(new RpcException("Permission denied"));
-        }
         Bytes payload = request.payload();
         return broadcast
                 .send(EventNames.USER_EVENT + request.name(), payload == null ? new byte[0] : payload.array())

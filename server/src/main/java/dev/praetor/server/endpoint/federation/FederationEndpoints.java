@@ -2,8 +2,6 @@ package dev.praetor.server.endpoint.federation;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.federation.DatacenterIndexedCheckServiceNodes;
 import dev.praetor.model.federation.FederationState;
@@ -58,13 +56,12 @@ public final class FederationEndpoints {
             Services.Builder services, Proposals proposals, Watches watches, Clock clock, boolean inPrimary) {
         FederationEndpoints endpoints = new FederationEndpoints(proposals, watches, clock, inPrimary);
         services.add(FederationMethods.APPLY, endpoints::apply);
-        services.add(FederationMethods.GET, endpoints::get);
-        services.add(FederationMethods.LIST, endpoints::list);
-        services.add(FederationMethods.LIST_MESH_GATEWAYS, endpoints::gateways);
+        services.add(FederationMethods.GET, endpoints::requireReplicated, endpoints::get);
+        services.add(FederationMethods.LIST, endpoints::requireReplicated, endpoints::list);
+        services.add(FederationMethods.LIST_MESH_GATEWAYS, endpoints::requireReplicated, endpoints::gateways);
     }
 
     private Reply<RpcResponse<Boolean>> apply(FederationStateRequest request, Permissions rights) {
-        rights.require(Resource.OPERATOR, Access.WRITE);
         FederationState state = request.state();
         if (state == null || state.datacenter().isEmpty()) {
             throw new RpcException("invalid request: missing federation state datacenter");
@@ -90,8 +87,6 @@ public final class FederationEndpoints {
     }
 
     private Reply<RpcResponse<FederationStateResponse>> get(FederationStateQuery request, Permissions rights) {
-        requireContact();
-        rights.require(Resource.OPERATOR, Access.READ);
         return watches.read(
                 Read.row(new GetFederationState(request.datacenter()), FederationStateResponse::new)
                         .allowedBy(rights),
@@ -99,8 +94,6 @@ public final class FederationEndpoints {
     }
 
     private Reply<RpcResponse<IndexedFederationStates>> list(DCSpecificRequest request, Permissions rights) {
-        requireContact();
-        rights.require(Resource.OPERATOR, Access.READ);
         return watches.read(
                 Read.listing(new ListFederationStates(), IndexedFederationStates::new)
                         .allowedBy(rights),
@@ -109,7 +102,6 @@ public final class FederationEndpoints {
 
     private Reply<RpcResponse<DatacenterIndexedCheckServiceNodes>> gateways(
             DCSpecificRequest request, Permissions rights) {
-        requireContact();
         return watches.read(
                         Read.listing(new ListFederationStates(), IndexedFederationStates::new)
                                 .allowedBy(rights),
@@ -136,7 +128,7 @@ public final class FederationEndpoints {
      * A secondary datacenter has no states until it has replicated from the primary. The message is Consul's, although
      * it names a different cause.
      */
-    private void requireContact() {
+    private void requireReplicated() {
         if (!inPrimary && proposals.state().table(FederationTables.STATES).lastChange() == 0) {
             throw new RpcException(
                     "Federation states are currently disabled until all servers in the datacenter support the feature");

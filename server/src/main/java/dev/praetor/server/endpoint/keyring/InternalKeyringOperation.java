@@ -3,8 +3,6 @@ package dev.praetor.server.endpoint.keyring;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.KeyringResult;
 import dev.praetor.gossip.Pool;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.operator.KeyringRequest;
 import dev.praetor.model.operator.KeyringRequestBuilder;
 import dev.praetor.model.operator.KeyringResponse;
@@ -42,7 +40,6 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
 
     @Override
     public Reply<RpcResponse<KeyringResponses>> call(KeyringRequest request, Permissions rights) {
-        rights.require(Resource.KEYRING, request.operation().equals("list") ? Access.READ : Access.WRITE);
         if (request.localOnly() && !request.operation().equals("list")) {
             return Reply.failed(new RpcException(
                     "argument error: LocalOnly can only be used for List operations, got " + request.operation()));

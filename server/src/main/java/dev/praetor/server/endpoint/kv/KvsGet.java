@@ -1,7 +1,6 @@
 package dev.praetor.server.endpoint.kv;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.request.KeyRequest;
@@ -24,7 +23,6 @@ public final class KvsGet implements ServiceMethod<KeyRequest, IndexedDirEntries
 
     @Override
     public Reply<RpcResponse<IndexedDirEntries>> call(KeyRequest request, Permissions rights) {
-        rights.require(Access.READ, request.key());
         Read<DirEntry, DirEntry, IndexedDirEntries> read = Read.row(
                 new GetKey(request.key()),
                 (entry, meta) -> new IndexedDirEntries(entry == null ? null : List.of(entry), meta));

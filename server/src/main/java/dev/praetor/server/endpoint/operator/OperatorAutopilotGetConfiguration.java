@@ -1,8 +1,6 @@
 package dev.praetor.server.endpoint.operator;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.server.auth.Permissions;
@@ -17,7 +15,6 @@ public record OperatorAutopilotGetConfiguration(Autopilot autopilot)
 
     @Override
     public Reply<RpcResponse<AutopilotConfig>> call(DCSpecificRequest request, Permissions rights) {
-        rights.require(Resource.OPERATOR, Access.READ);
         return Reply.of(Answers.own(autopilot.config()));
     }
 }

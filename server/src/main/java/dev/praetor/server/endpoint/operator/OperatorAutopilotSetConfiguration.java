@@ -1,8 +1,6 @@
 package dev.praetor.server.endpoint.operator;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.operator.AutopilotSetConfigRequest;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
@@ -20,7 +18,6 @@ public record OperatorAutopilotSetConfiguration(Proposals proposals)
 
     @Override
     public Reply<RpcResponse<Boolean>> call(AutopilotSetConfigRequest request, Permissions rights) {
-        rights.require(Resource.OPERATOR, Access.WRITE);
         AutopilotSetConfigRequest logged =
                 new AutopilotSetConfigRequest(request.datacenter(), request.config(), request.cas(), Answers.NO_TOKEN);
         return proposals

@@ -2,8 +2,6 @@ package dev.praetor.server.endpoint.operator;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.MemberStatus;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.operator.AutopilotHealth;
 import dev.praetor.model.operator.AutopilotServer;
 import dev.praetor.model.operator.AutopilotServerState;
@@ -26,7 +24,6 @@ public record OperatorAutopilotState(Autopilot autopilot) implements ServiceMeth
 
     @Override
     public Reply<RpcResponse<AutopilotState>> call(DCSpecificRequest request, Permissions rights) {
-        rights.require(Resource.OPERATOR, Access.READ);
         return autopilot.lookNow().map(this::answer);
     }
 

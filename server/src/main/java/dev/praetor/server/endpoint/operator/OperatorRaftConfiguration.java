@@ -3,8 +3,6 @@ package dev.praetor.server.endpoint.operator;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.operator.RaftConfigurationResponse;
 import dev.praetor.model.operator.RaftServer;
 import dev.praetor.model.request.DCSpecificRequest;
@@ -38,7 +36,6 @@ public final class OperatorRaftConfiguration implements ServiceMethod<DCSpecific
 
     @Override
     public Reply<RpcResponse<RaftConfigurationResponse>> call(DCSpecificRequest request, Permissions rights) {
-        rights.require(Resource.OPERATOR, Access.READ);
         String leader = consensus.leadership().leaderId();
         long lastIndex = consensus.stats().lastLogIndex();
         AutopilotOverview overview = autopilot.overview();

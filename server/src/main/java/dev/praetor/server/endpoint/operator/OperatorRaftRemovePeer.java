@@ -4,8 +4,6 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.operator.RaftRemovePeerRequest;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
@@ -48,7 +46,6 @@ public final class OperatorRaftRemovePeer implements ServiceMethod<RaftRemovePee
 
     @Override
     public Reply<RpcResponse<Nothing>> call(RaftRemovePeerRequest request, Permissions rights) {
-        rights.require(Resource.OPERATOR, Access.WRITE);
         String value = wanted.apply(request);
         Member found = null;
         long others = 0;

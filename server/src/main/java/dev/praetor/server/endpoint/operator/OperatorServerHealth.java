@@ -1,8 +1,6 @@
 package dev.praetor.server.endpoint.operator;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.operator.AutopilotHealthReply;
 import dev.praetor.model.operator.AutopilotServerHealth;
 import dev.praetor.model.request.DCSpecificRequest;
@@ -21,7 +19,6 @@ public record OperatorServerHealth(Autopilot autopilot)
 
     @Override
     public Reply<RpcResponse<AutopilotHealthReply>> call(DCSpecificRequest request, Permissions rights) {
-        rights.require(Resource.OPERATOR, Access.READ);
         return autopilot.lookNow().map(this::answer);
     }
 

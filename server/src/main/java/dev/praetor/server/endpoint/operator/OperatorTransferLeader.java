@@ -3,8 +3,6 @@ package dev.praetor.server.endpoint.operator;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.operator.LeaderTransferRequest;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Answers;
@@ -29,7 +27,6 @@ public final class OperatorTransferLeader implements ServiceMethod<LeaderTransfe
 
     @Override
     public Reply<RpcResponse<Boolean>> call(LeaderTransferRequest request, Permissions rights) {
-        rights.require(Resource.OPERATOR, Access.WRITE);
         String id = request.id();
         String refusal = id.isEmpty() ? refusalOfAny() : refusal(id);
         if (!refusal.isEmpty()) {

@@ -4,8 +4,6 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.NotLeaderException;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.operator.OperatorUsageRequest;
 import dev.praetor.model.operator.ServiceUsage;
 import dev.praetor.model.operator.Usage;
@@ -43,7 +41,6 @@ public final class OperatorUsage implements ServiceMethod<OperatorUsageRequest, 
 
     @Override
     public Reply<RpcResponse<Usage>> call(OperatorUsageRequest request, Permissions rights) {
-        rights.require(Resource.OPERATOR, Access.READ);
         Reply<RpcResponse<Usage>> read = watches.read(
                 Read.listing(new CountUsage(), (usage, meta) -> new Usage(Map.of(datacenter, usage), meta)),
                 request.request().options());
