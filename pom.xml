@@ -28,6 +28,7 @@
     <module>sdk/bom</module>
     <module>base</module>
     <module>model</module>
+    <module>envoy</module>
     <module>state</module>
     <module>rpc</module>
     <module>gossip</module>
@@ -35,6 +36,7 @@
     <module>consensus</module>
     <module>server</module>
     <module>grpc</module>
+    <module>mesh</module>
     <module>ui</module>
     <module>agent</module>
     <module>cli</module>

@@ -21,6 +21,11 @@
     </dependency>
     <dependency>
       <groupId>dev.praetor</groupId>
+      <artifactId>praetor-mesh</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.praetor</groupId>
       <artifactId>praetor-grpc</artifactId>
       <version>${project.version}</version>
     </dependency>

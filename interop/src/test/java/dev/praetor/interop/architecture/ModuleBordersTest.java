@@ -23,6 +23,10 @@ final class ModuleBordersTest {
             .definedBy("dev.praetor.cli..")
             .layer("agent")
             .definedBy("dev.praetor.agent..")
+            .layer("mesh")
+            .definedBy("dev.praetor.mesh..")
+            .layer("envoy")
+            .definedBy("dev.praetor.envoy..")
             .layer("grpc")
             .definedBy("dev.praetor.grpc..")
             .layer("server")
@@ -59,13 +63,30 @@ final class ModuleBordersTest {
             .mayOnlyAccessLayers("consensus", "gossip", "rpc", "state", "model", "base")
             .whereLayer("grpc")
             .mayOnlyAccessLayers("server", "rpc", "state", "model", "base")
+            .whereLayer("envoy")
+            .mayOnlyAccessLayers("model", "base")
+            .whereLayer("mesh")
+            .mayOnlyAccessLayers("envoy", "grpc", "server", "rpc", "state", "model", "base")
             .whereLayer("agent")
-            .mayOnlyAccessLayers("grpc", "server", "consensus", "gossip", "rpc", "state", "model", "base")
+            .mayOnlyAccessLayers(
+                    "mesh", "envoy", "grpc", "server", "consensus", "gossip", "rpc", "state", "model", "base")
             .whereLayer("cli")
-            .mayOnlyAccessLayers("agent", "grpc", "server", "consensus", "gossip", "rpc", "state", "model", "base")
+            .mayOnlyAccessLayers(
+                    "agent", "mesh", "envoy", "grpc", "server", "consensus", "gossip", "rpc", "state", "model", "base")
             .whereLayer("embedded")
             .mayOnlyAccessLayers(
-                    "cli", "agent", "grpc", "server", "consensus", "gossip", "rpc", "state", "model", "base")
+                    "cli",
+                    "agent",
+                    "mesh",
+                    "envoy",
+                    "grpc",
+                    "server",
+                    "consensus",
+                    "gossip",
+                    "rpc",
+                    "state",
+                    "model",
+                    "base")
             .whereLayer("testing")
             .mayOnlyAccessLayers("client");
 

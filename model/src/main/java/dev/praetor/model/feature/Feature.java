@@ -11,6 +11,9 @@ public record Feature(String name) {
     /** Everything that servers supported before features had names. It is never gated. */
     public static final Feature BASELINE = new Feature("baseline");
 
+    /** The service mesh: the certificate authority, virtual IPs and atomic config entry writes. */
+    public static final Feature MESH = new Feature("mesh");
+
     public boolean isGated() {
         return !equals(BASELINE);
     }
