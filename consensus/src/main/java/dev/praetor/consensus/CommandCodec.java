@@ -5,7 +5,9 @@ import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.command.CommandType;
+import dev.praetor.state.modules.StateModules;
+import dev.praetor.state.schema.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +27,7 @@ public final class CommandCodec {
     /** Encodes a command, omitting the caller's ACL token. */
     public static byte[] encode(Command command) {
         MsgpackWriter out = MsgpackWriter.withoutToken();
-        MessageType type = command.type();
+        CommandType type = command.type();
         out.rawByte(type.ignorable() ? IGNORABLE | type.number() : type.number());
         write(command.type().codec(), command, out);
         return out.toByteArray();
@@ -50,14 +52,18 @@ public final class CommandCodec {
      * @throws MsgpackException if the entry is corrupt
      */
     public static @Nullable Command decode(byte[] entry) {
+        return decode(StateModules.SCHEMA, entry);
+    }
+
+    /** Like {@link #decode(byte[])}, for the commands of the given schema. */
+    public static @Nullable Command decode(Schema schema, byte[] entry) {
         if (entry.length == 0) {
             throw new MsgpackException("empty log entry");
         }
         int number = entry[0] & 0xff;
-        for (MessageType type : MessageType.values()) {
-            if (type.number() == (number & ~IGNORABLE)) {
-                return new Command(type, type.codec().readMsgpack(new MsgpackReader(entry, 1, entry.length)));
-            }
+        CommandType type = schema.command(number & ~IGNORABLE);
+        if (type != null) {
+            return new Command(type, type.codec().readMsgpack(new MsgpackReader(entry, 1, entry.length)));
         }
         if ((number & IGNORABLE) != 0) {
             return null;

@@ -19,7 +19,7 @@ public interface CommitListener {
      */
     default void applied(Command command, long waitedNanos, long tookNanos) {}
 
-    /** Called after a batch of one or more commands is applied. */
+    /** Called after a batch of commands is applied. {@link ChangeSet#commands} has the changes and index of each one. */
     void committed(StateSnapshot snapshot, ChangeSet changes);
 
     /**

@@ -1,5 +1,7 @@
 package dev.praetor.state;
 
+import dev.praetor.model.wire.Unsigned;
+import dev.praetor.state.command.Command;
 import dev.praetor.state.table.Change;
 import dev.praetor.state.table.Table;
 import java.util.ArrayList;
@@ -12,17 +14,19 @@ import java.util.function.Consumer;
  */
 public final class ChangeSet {
 
-    public static final ChangeSet EMPTY = new ChangeSet(List.of());
+    public static final ChangeSet EMPTY = new ChangeSet(List.of(), List.of());
 
+    private final List<CommandChanges> commands;
     private final List<Change<?>> changes;
 
-    private ChangeSet(List<Change<?>> changes) {
+    private ChangeSet(List<CommandChanges> commands, List<Change<?>> changes) {
+        this.commands = commands;
         this.changes = changes;
     }
 
-    /** Wraps a list, which the caller must not modify afterwards. */
-    public static ChangeSet of(List<Change<?>> changes) {
-        return changes.isEmpty() ? EMPTY : new ChangeSet(changes);
+    /** Wraps the changes of one command. The caller must not modify the list afterwards. */
+    public static ChangeSet of(@Unsigned long index, Command command, List<Change<?>> changes) {
+        return changes.isEmpty() ? EMPTY : new ChangeSet(List.of(new CommandChanges(index, command, changes)), changes);
     }
 
     /** Concatenates the changes of several commands. */
@@ -30,11 +34,18 @@ public final class ChangeSet {
         if (parts.size() == 1) {
             return parts.getFirst();
         }
-        List<Change<?>> all = new ArrayList<>();
+        List<CommandChanges> commands = new ArrayList<>(parts.size());
+        List<Change<?>> changes = new ArrayList<>();
         for (ChangeSet part : parts) {
-            all.addAll(part.changes);
+            commands.addAll(part.commands);
+            changes.addAll(part.changes);
         }
-        return of(all);
+        return new ChangeSet(commands, changes);
+    }
+
+    /** Returns the changes per command, in log order, omitting commands that changed nothing. The caller must not modify the list. */
+    public List<CommandChanges> commands() {
+        return commands;
     }
 
     public boolean isEmpty() {
@@ -47,8 +58,12 @@ public final class ChangeSet {
     }
 
     /** Visits the changes of one table, in order. */
-    @SuppressWarnings("unchecked") // the table determines the row type
     public <R> void forEach(Table<R> table, Consumer<Change<R>> visitor) {
+        forEach(changes, table, visitor);
+    }
+
+    @SuppressWarnings("unchecked") // the table determines the row type
+    static <R> void forEach(List<Change<?>> changes, Table<R> table, Consumer<Change<R>> visitor) {
         for (Change<?> change : changes) {
             if (change.table() == table) {
                 visitor.accept((Change<R>) change);

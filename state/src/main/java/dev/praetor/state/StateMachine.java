@@ -1,16 +1,21 @@
 package dev.praetor.state;
 
 import dev.praetor.base.task.DeepStack;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.state.catalog.TouchedSubjects;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandFailedException;
 import dev.praetor.state.command.CommandRejectedException;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.command.CommandType;
+import dev.praetor.state.lifecycle.TouchedSubjects;
+import dev.praetor.state.modules.StateModules;
+import dev.praetor.state.schema.Schema;
+import dev.praetor.state.snapshot.KeptRecordMigration;
 import dev.praetor.state.snapshot.Restoration;
 import dev.praetor.state.snapshot.Staging;
+import dev.praetor.state.system.SystemModule;
 import dev.praetor.state.table.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +31,7 @@ public final class StateMachine {
     /** Bounds the commands that are kept for {@link #undo} when the caller takes no snapshots. */
     private static final int MAX_SINCE_CHECKPOINT = 1_024;
 
+    private final Schema schema;
     private final Consumer<CommandFailedException> failures;
 
     private Transaction transaction;
@@ -69,12 +75,22 @@ public final class StateMachine {
      * @param failures receives each unexpected failure of a command, after the command was undone; the other constructors rethrow it
      */
     public StateMachine(@Unsigned long firstOffset, Consumer<CommandFailedException> failures) {
+        this(StateModules.SCHEMA, firstOffset, failures);
+    }
+
+    /** Creates an empty state with the given tables and commands instead of those of this release. */
+    public StateMachine(Schema schema, @Unsigned long firstOffset, Consumer<CommandFailedException> failures) {
+        this.schema = schema;
         this.failures = failures;
         offset = firstOffset;
-        StateSnapshot empty = StateSnapshot.empty();
+        StateSnapshot empty = schema.emptyState();
         transaction = new Transaction(empty.tables());
         checkpoint = StateSnapshot.of(0, firstOffset, 0, empty.tables());
         published = checkpoint;
+    }
+
+    public Schema schema() {
+        return schema;
     }
 
     /**
@@ -125,7 +141,7 @@ public final class StateMachine {
         DeepStack.run(() -> sinceCheckpoint.forEach(entry -> execute(entry.raftIndex(), entry.command())));
     }
 
-    private Applied failed(long raftIndex, MessageType type, Throwable cause) {
+    private Applied failed(long raftIndex, CommandType type, Throwable cause) {
         CommandFailedException failure = new CommandFailedException(type, raftIndex, cause);
         failures.accept(failure);
         return new Applied(new ApplyError(String.valueOf(failure.getMessage())), ChangeSet.EMPTY);
@@ -136,12 +152,18 @@ public final class StateMachine {
         published = null;
         transaction.begin(index);
         try {
+            Feature feature = command.type().feature();
+            if (feature.isGated()) {
+                // If the command is rejected, the migration is rolled back with it.
+                transaction.protect();
+                KeptRecordMigration.migrate(schema, feature, transaction);
+            }
             Object result = command.type().apply(command.request(), transaction);
             TouchedSubjects.raiseMarks(transaction);
-            return new Applied(result, ChangeSet.of(transaction.takeChanges()));
-        } catch (CommandRejectedException refusal) {
+            return new Applied(result, ChangeSet.of(index, command, transaction.takeChanges()));
+        } catch (CommandRejectedException rejection) {
             transaction.rollback();
-            return new Applied(new ApplyError(refusal.text()), ChangeSet.EMPTY);
+            return new Applied(new ApplyError(rejection.text()), ChangeSet.EMPTY);
         }
     }
 
@@ -151,12 +173,12 @@ public final class StateMachine {
         try {
             // Snapshots can nest deeply, and a step cannot be retried.
             return new Applied(null, ChangeSet.EMPTY, DeepStack.call(() -> step(raftIndex, request)));
-        } catch (CommandRejectedException refusal) {
+        } catch (CommandRejectedException rejection) {
             abandon(request);
-            return new Applied(new ApplyError(refusal.text()), ChangeSet.EMPTY);
+            return new Applied(new ApplyError(rejection.text()), ChangeSet.EMPTY);
         } catch (RuntimeException | StackOverflowError failure) {
             abandon(request);
-            return failed(raftIndex, MessageType.RESTORE, failure);
+            return failed(raftIndex, SystemModule.RESTORE, failure);
         }
     }
 
@@ -170,7 +192,7 @@ public final class StateMachine {
     private boolean step(long raftIndex, RestoreRequest request) {
         if (request.op().equals(RestoreRequest.BEGIN)) {
             // This abandons any restore in progress. Only the leader restores, and its latest restore wins.
-            restoration = Restoration.begin(request);
+            restoration = Restoration.begin(schema, request);
             return false;
         }
         Restoration present = restoration;
@@ -183,7 +205,7 @@ public final class StateMachine {
             throw new CommandRejectedException("restore failed: aborted by another restore or a leader change");
         }
         if (request.op().equals(RestoreRequest.COMMIT)) {
-            StateSnapshot restored = present.finish(request);
+            StateSnapshot restored = present.finish(request, transaction);
             restoration = null;
             replace(raftIndex, restored);
             return true;
@@ -203,8 +225,8 @@ public final class StateMachine {
     public StateSnapshot snapshot() {
         StateSnapshot present = published;
         if (present == null) {
-            present = new StateSnapshot(
-                    index, offset, floor, transaction.freeze(), restoration == null ? null : restoration.staging());
+            present = StateSnapshot.of(index, offset, floor, transaction.freeze())
+                    .with(restoration == null ? null : restoration.staging());
             published = present;
             setCheckpoint(present);
         }
@@ -218,7 +240,7 @@ public final class StateMachine {
         floor = snapshot.floor();
         transaction = new Transaction(snapshot.tables());
         Staging staging = snapshot.staging();
-        restoration = staging == null ? null : Restoration.resume(staging);
+        restoration = staging == null ? null : Restoration.resume(schema, staging);
         published = snapshot;
         setCheckpoint(snapshot);
     }

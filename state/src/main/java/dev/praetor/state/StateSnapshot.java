@@ -17,7 +17,7 @@ public final class StateSnapshot implements StateReader {
     private final List<TableVersion<?>> tables;
     private final @Nullable Staging staging;
 
-    StateSnapshot(
+    private StateSnapshot(
             @Unsigned long index,
             @Unsigned long offset,
             @Unsigned long floor,
@@ -28,11 +28,6 @@ public final class StateSnapshot implements StateReader {
         this.floor = floor;
         this.tables = tables;
         this.staging = staging;
-    }
-
-    /** The state before the first command. */
-    public static StateSnapshot empty() {
-        return new StateSnapshot(0, 0, 0, Tables.emptyVersions(), null);
     }
 
     /**

@@ -25,6 +25,7 @@ import dev.praetor.state.kept.KeptRecord;
 import dev.praetor.state.kept.KeptTables;
 import dev.praetor.state.kv.KeyTables;
 import dev.praetor.state.kv.Tombstone;
+import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.operator.AutopilotTable;
 import dev.praetor.state.query.QueryTables;
 import dev.praetor.state.session.SessionCheck;
@@ -34,7 +35,6 @@ import dev.praetor.state.system.Extinction;
 import dev.praetor.state.system.Mark;
 import dev.praetor.state.system.SystemTables;
 import dev.praetor.state.table.Table;
-import dev.praetor.state.table.TableVersion;
 import java.util.List;
 
 /** All tables of the state. Their names are those of {@link dev.praetor.state.interest.Interest.Table}. */
@@ -69,33 +69,7 @@ public final class Tables {
     public static final Table<ConfigEntry> CONFIG_ENTRIES = ConfigTables.ENTRIES;
 
     /** All tables, in position order. */
-    public static final List<Table<?>> ALL = List.of(
-            KEYS,
-            TOMBSTONES,
-            SESSIONS,
-            SESSION_CHECKS,
-            NODES,
-            SERVICES,
-            CHECKS,
-            SERVICE_NAMES,
-            MARKS,
-            EXTINCTIONS,
-            COUNTERS,
-            COORDINATES,
-            AUTOPILOT,
-            KEPT,
-            ACL_TOKENS,
-            ACL_POLICIES,
-            ACL_ROLES,
-            ACL_BINDING_RULES,
-            ACL_AUTH_METHODS,
-            PREPARED_QUERIES,
-            FEDERATION_STATES,
-            CONFIG_ENTRIES);
+    public static final List<Table<?>> ALL = StateModules.SCHEMA.tables();
 
     private Tables() {}
-
-    static List<TableVersion<?>> emptyVersions() {
-        return ALL.stream().<TableVersion<?>>map(TableVersion::empty).toList();
-    }
 }

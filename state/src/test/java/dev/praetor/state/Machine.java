@@ -21,6 +21,7 @@ import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.command.CommandType;
 import dev.praetor.state.command.MessageType;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.kv.GetKey;
@@ -49,7 +50,7 @@ public final class Machine {
         return changes;
     }
 
-    public @Nullable Object apply(MessageType type, Record request) {
+    public @Nullable Object apply(CommandType type, Record request) {
         index++;
         Applied applied = machine.apply(index, new Command(type, request));
         changes = applied.changes();

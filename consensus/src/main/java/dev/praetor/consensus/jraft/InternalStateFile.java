@@ -2,14 +2,18 @@ package dev.praetor.consensus.jraft;
 
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.modules.StateModules;
+import dev.praetor.state.schema.Schema;
 import dev.praetor.state.snapshot.InternalSnapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
 /** Reads and writes Raft snapshots in the state store's internal format. */
-public enum InternalStateFile implements StateFile {
-    INSTANCE;
+public record InternalStateFile(Schema schema) implements StateFile {
+
+    /** Reads the tables of this release. */
+    public static final InternalStateFile INSTANCE = new InternalStateFile(StateModules.SCHEMA);
 
     @Override
     public void write(StateSnapshot snapshot, OutputStream out) throws IOException {
@@ -19,7 +23,7 @@ public enum InternalStateFile implements StateFile {
     @Override
     public StateSnapshot read(InputStream in) throws IOException {
         try {
-            return InternalSnapshot.read(in);
+            return InternalSnapshot.read(schema, in);
         } catch (MsgpackException damaged) {
             throw new IOException(damaged.getMessage(), damaged);
         }

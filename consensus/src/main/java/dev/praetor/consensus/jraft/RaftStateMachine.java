@@ -179,10 +179,10 @@ final class RaftStateMachine extends StateMachineAdapter {
         }
     }
 
-    private static @Nullable Command decode(ByteBuffer data) {
+    private @Nullable Command decode(ByteBuffer data) {
         byte[] bytes = new byte[data.remaining()];
         data.get(data.position(), bytes);
-        return CommandCodec.decode(bytes);
+        return CommandCodec.decode(machine.schema(), bytes);
     }
 
     private void publish(List<ChangeSet> changes) {

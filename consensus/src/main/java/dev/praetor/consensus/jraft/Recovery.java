@@ -129,7 +129,7 @@ final class Recovery {
         }
         ByteBuffer data = entry.getData();
         byte[] whole = Chunks.isPiece(data) ? chunks.add(term, data) : bytes(data);
-        Command command = whole == null ? null : CommandCodec.decode(whole);
+        Command command = whole == null ? null : CommandCodec.decode(machine.schema(), whole);
         if (command != null) {
             machine.apply(entry.getId().getIndex(), command);
         }

@@ -7,6 +7,7 @@ import dev.praetor.model.request.TxnRequest;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.StateReader;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,7 @@ public final class CatalogLimits {
         if (request instanceof RegisterRequest register) {
             CatalogLimits limits = new CatalogLimits(state);
             limits.addService(register.service());
-            ApplyRegister.givenChecks(register).forEach(check -> limits.addCheck(register.node(), check));
+            givenChecks(register).forEach(check -> limits.addCheck(register.node(), check));
         } else if (request instanceof TxnRequest transaction && transaction.ops() != null) {
             transaction.ops().forEach(new CatalogLimits(state)::addOperation);
         }
@@ -86,5 +87,17 @@ public final class CatalogLimits {
             }
         }
         return size;
+    }
+
+    /** Returns the checks in both check fields of a request, in a new list. */
+    public static List<HealthCheck> givenChecks(RegisterRequest command) {
+        List<HealthCheck> checks = new ArrayList<>();
+        if (command.checks() != null) {
+            checks.addAll(command.checks());
+        }
+        if (command.check() != null) {
+            checks.add(command.check());
+        }
+        return checks;
     }
 }

@@ -5,6 +5,7 @@ import dev.praetor.model.catalog.HealthCheckCodec;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeCodec;
 import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.state.table.Index;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Names;
@@ -18,6 +19,7 @@ public final class CatalogTables {
     public static final Table<Node> NODES = new Table<>(
             4,
             "nodes",
+            Feature.BASELINE,
             RowCodec.of(NodeCodec.INSTANCE),
             node -> nodeKey(node.node()),
             node -> node.raftIndex().modifyIndex());
@@ -28,6 +30,7 @@ public final class CatalogTables {
     public static final Table<ServiceInstance> SERVICES = new Table<>(
             5,
             "services",
+            Feature.BASELINE,
             ServiceInstance.FORM,
             instance -> serviceKey(instance.node(), instance.service().id()),
             instance -> instance.service().raftIndex().modifyIndex());
@@ -45,6 +48,7 @@ public final class CatalogTables {
     public static final Table<HealthCheck> CHECKS = new Table<>(
             6,
             "checks",
+            Feature.BASELINE,
             RowCodec.of(HealthCheckCodec.INSTANCE),
             check -> checkKey(check.node(), check.checkId()),
             check -> check.raftIndex().modifyIndex());
@@ -73,12 +77,17 @@ public final class CatalogTables {
             .name(check.checkId())
             .build());
 
-    public static final Table<ServiceSummary> SERVICE_NAMES =
-            new Table<>(7, "service_names", ServiceSummary.FORM, summary -> summaryKey(summary.name()), summary -> 0);
+    public static final Table<ServiceSummary> SERVICE_NAMES = new Table<>(
+            7,
+            "service_names",
+            Feature.BASELINE,
+            ServiceSummary.FORM,
+            summary -> summaryKey(summary.name()),
+            summary -> 0);
 
     private CatalogTables() {}
 
-    static byte[] nodeKey(String node) {
+    public static byte[] nodeKey(String node) {
         return new KeyBuilder().name(node).build();
     }
 
@@ -89,7 +98,7 @@ public final class CatalogTables {
                 .build();
     }
 
-    static byte[] serviceKey(String node, String id) {
+    public static byte[] serviceKey(String node, String id) {
         return new KeyBuilder().name(node).name(id).build();
     }
 
@@ -101,16 +110,16 @@ public final class CatalogTables {
                 .build();
     }
 
-    static byte[] checkKey(String node, String checkId) {
+    public static byte[] checkKey(String node, String checkId) {
         return new KeyBuilder().name(node).name(checkId).build();
     }
 
-    static byte[] summaryKey(String name) {
+    public static byte[] summaryKey(String name) {
         return new KeyBuilder().text(name).build();
     }
 
     /** Returns the service that an instance serves in the mesh, or an empty string. */
-    static String destination(NodeService service) {
+    public static String destination(NodeService service) {
         if (service.kind().equals("connect-proxy")) {
             return service.proxy().destinationServiceName();
         }

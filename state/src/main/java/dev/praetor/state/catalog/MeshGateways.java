@@ -46,9 +46,9 @@ public final class MeshGateways {
         return areSame(
                 gateways,
                 others,
-                (left, right) -> isSame(left.node(), right.node(), NodeStore::same)
-                        && isSame(left.service(), right.service(), ServiceStore::same)
-                        && areSame(checks(left), checks(right), CheckStore::same));
+                (left, right) -> isSame(left.node(), right.node(), CatalogEquality::same)
+                        && isSame(left.service(), right.service(), CatalogEquality::same)
+                        && areSame(checks(left), checks(right), CatalogEquality::same));
     }
 
     private static List<HealthCheck> checks(CheckServiceNode gateway) {

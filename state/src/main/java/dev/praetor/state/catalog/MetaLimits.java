@@ -18,7 +18,7 @@ public final class MetaLimits {
     private MetaLimits() {}
 
     /** Rejects a service whose metadata violates a limit, naming the first offending pair in key order. */
-    static void check(String node, NodeService service) {
+    public static void check(String node, NodeService service) {
         String problem = problem(withoutMark(service), false);
         if (problem != null) {
             throw new CommandRejectedException(

@@ -17,7 +17,7 @@ import java.util.Set;
  */
 public final class TagCounts extends AbstractMap<String, Integer> {
 
-    static final TagCounts EMPTY = new TagCounts(ArtTree.empty());
+    public static final TagCounts EMPTY = new TagCounts(ArtTree.empty());
 
     private final ArtTree<Entry<String, Integer>> counts;
 
@@ -32,7 +32,7 @@ public final class TagCounts extends AbstractMap<String, Integer> {
     }
 
     /** Returns a version in which {@code change} is added to the count of each tag. Tags that reach zero are dropped. */
-    TagCounts plus(List<String> tags, int change) {
+    public TagCounts plus(List<String> tags, int change) {
         if (tags.isEmpty()) {
             return this;
         }

@@ -5,7 +5,7 @@ public final class CommandFailedException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    public CommandFailedException(MessageType type, long raftIndex, Throwable cause) {
+    public CommandFailedException(CommandType type, long raftIndex, Throwable cause) {
         super(
                 "internal error applying the " + type + " command at Raft index " + raftIndex
                         + "; nothing was changed, see the server log",

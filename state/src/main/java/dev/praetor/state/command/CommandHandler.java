@@ -9,7 +9,7 @@ public interface CommandHandler<C extends Record> {
     /**
      * Applies the command.
      *
-     * @return the result described in {@link MessageType}
+     * @return the result that the {@link CommandType} constant documents
      * @throws CommandRejectedException to reject the command; a handler that may throw after writing must protect the transaction before
      *     its first write
      */

@@ -2,6 +2,7 @@ package dev.praetor.state.config;
 
 import dev.praetor.model.config.ConfigEntrySnapshotFormat;
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.Table;
@@ -12,6 +13,7 @@ public final class ConfigTables {
     public static final Table<ConfigEntry> ENTRIES = new Table<>(
             21,
             "config-entries",
+            Feature.BASELINE,
             RowCodec.of(ConfigEntrySnapshotFormat::write, ConfigEntrySnapshotFormat::read),
             entry -> key(entry.kind(), entry.name()),
             entry -> entry.raftIndex().modifyIndex());

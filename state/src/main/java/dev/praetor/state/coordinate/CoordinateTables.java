@@ -2,6 +2,7 @@ package dev.praetor.state.coordinate;
 
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.catalog.CoordinateCodec;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.StateReader;
@@ -13,7 +14,12 @@ import java.util.List;
 public final class CoordinateTables {
 
     public static final Table<Coordinate> COORDINATES = new Table<>(
-            11, "coordinates", RowCodec.of(CoordinateCodec.INSTANCE), CoordinateTables::key, coordinate -> 0);
+            11,
+            "coordinates",
+            Feature.BASELINE,
+            RowCodec.of(CoordinateCodec.INSTANCE),
+            CoordinateTables::key,
+            coordinate -> 0);
 
     private CoordinateTables() {}
 

@@ -2,7 +2,6 @@ package dev.praetor.state.interest;
 
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.state.ChangeSet;
-import dev.praetor.state.Tables;
 import dev.praetor.state.system.Mark;
 import dev.praetor.state.table.Change;
 import java.util.LinkedHashSet;
@@ -23,7 +22,7 @@ public final class Touched {
             switch (change.after() == null ? change.before() : change.after()) {
                 case DirEntry entry -> {
                     visitor.accept(new Interest.Key(entry.key()));
-                    visitor.accept(new Interest.Table(Tables.KEYS.name()));
+                    visitor.accept(new Interest.Table(change.table().name()));
                 }
                 case Mark mark -> {
                     if (change.after() != null) {
@@ -31,7 +30,7 @@ public final class Touched {
                     }
                 }
                 case null, default -> {
-                    if (change.table() != Tables.SERVICE_NAMES) {
+                    if (!change.table().name().equals("service_names")) {
                         visitor.accept(new Interest.Table(change.table().name()));
                     }
                 }

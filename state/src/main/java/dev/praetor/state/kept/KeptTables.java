@@ -1,12 +1,16 @@
 package dev.praetor.state.kept;
 
+import dev.praetor.model.feature.Feature;
 import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
+import java.util.List;
 
 /** The table of kept records, by type and key. */
 public final class KeptTables {
 
-    public static final Table<KeptRecord> KEPT = new Table<>(13, "kept", KeptRecord.FORM, KeptTables::key, record -> 0);
+    public static final Table<KeptRecord> KEPT =
+            new Table<>(13, "kept", Feature.BASELINE, KeptRecord.FORM, KeptTables::key, record -> 0);
 
     private KeptTables() {}
 
@@ -18,5 +22,10 @@ public final class KeptTables {
     /** Returns the key prefix of a record type. */
     public static byte[] prefix(int type) {
         return new KeyBuilder().raw(new byte[] {(byte) type}).build();
+    }
+
+    /** Returns the kept records of a type, in key order. */
+    public static List<KeptRecord> ofType(StateReader state, int type) {
+        return state.table(KEPT).rows().prefix(prefix(type)).toList();
     }
 }

@@ -1,6 +1,7 @@
 package dev.praetor.state.kv;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryCodec;
 import dev.praetor.state.table.Index;
@@ -18,6 +19,7 @@ public final class KeyTables {
     public static final Table<DirEntry> KEYS = new Table<>(
             0,
             "kvs",
+            Feature.BASELINE,
             RowCodec.of(DirEntryCodec.INSTANCE),
             entry -> rowKey(entry.key()),
             entry -> entry.raftIndex().modifyIndex());
@@ -28,8 +30,8 @@ public final class KeyTables {
             ? null
             : new KeyBuilder().text(entry.session()).raw(entry.key().array()).build());
 
-    public static final Table<Tombstone> TOMBSTONES =
-            new Table<>(1, "tombstones", Tombstone.FORM, tombstone -> rowKey(tombstone.key()), Tombstone::index);
+    public static final Table<Tombstone> TOMBSTONES = new Table<>(
+            1, "tombstones", Feature.BASELINE, Tombstone.FORM, tombstone -> rowKey(tombstone.key()), Tombstone::index);
 
     /** Tombstones in the order of their indexes. */
     public static final Index<Tombstone> TOMBSTONES_BY_INDEX = TOMBSTONES.index(tombstone -> new KeyBuilder()

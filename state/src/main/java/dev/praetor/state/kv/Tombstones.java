@@ -5,7 +5,6 @@ import dev.praetor.state.ChangeSet;
 import dev.praetor.state.system.Counter;
 import dev.praetor.state.system.Counters;
 import dev.praetor.state.system.Extinction;
-import dev.praetor.state.system.Marks;
 import dev.praetor.state.system.SystemTables;
 import dev.praetor.state.table.Change;
 import dev.praetor.state.table.StateReader;
@@ -19,7 +18,7 @@ public final class Tombstones {
 
     private Tombstones() {}
 
-    /** Removes tombstones up to and including an index, and raises the floors to it. Wakes no watchers. */
+    /** Removes tombstones up to and including an index, and raises the floor to it. Wakes no watchers. */
     public static void reap(Transaction transaction, @Unsigned long upTo) {
         List<Tombstone> old = new ArrayList<>();
         Cursor<Tombstone> cursor = transaction
@@ -35,7 +34,6 @@ public final class Tombstones {
         if (!old.isEmpty()) {
             Counters.raise(transaction, Counter.KEYS_FLOOR, upTo);
         }
-        Marks.reap(transaction, upTo);
     }
 
     /** Returns whether the changes created anything that must be reaped later. */

@@ -1,5 +1,6 @@
 package dev.praetor.state.session;
 
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.session.Session;
 import dev.praetor.model.session.SessionCodec;
 import dev.praetor.state.table.Index;
@@ -13,6 +14,7 @@ public final class SessionTables {
     public static final Table<Session> SESSIONS = new Table<>(
             2,
             "sessions",
+            Feature.BASELINE,
             RowCodec.of(SessionCodec.INSTANCE),
             session -> sessionKey(session.id()),
             session -> session.raftIndex().modifyIndex());
@@ -22,7 +24,7 @@ public final class SessionTables {
             session -> new KeyBuilder().name(session.node()).text(session.id()).build());
 
     public static final Table<SessionCheck> SESSION_CHECKS =
-            new Table<>(3, "session_checks", SessionCheck.FORM, SessionTables::checkKey, check -> 0);
+            new Table<>(3, "session_checks", Feature.BASELINE, SessionCheck.FORM, SessionTables::checkKey, check -> 0);
 
     private SessionTables() {}
 
@@ -30,7 +32,7 @@ public final class SessionTables {
         return new KeyBuilder().text(id).build();
     }
 
-    static byte[] checkKey(SessionCheck check) {
+    public static byte[] checkKey(SessionCheck check) {
         return new KeyBuilder()
                 .name(check.node())
                 .name(check.checkId())

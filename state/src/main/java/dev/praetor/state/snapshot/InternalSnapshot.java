@@ -5,7 +5,8 @@ import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.Tables;
+import dev.praetor.state.modules.StateModules;
+import dev.praetor.state.schema.Schema;
 import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.Table;
 import dev.praetor.state.table.TableEditor;
@@ -24,6 +25,9 @@ import java.util.List;
  * <p>The format is a stream of {@link Frames}. The first holds the format name, version, index, offset and floor. Each
  * table has a header frame, frames of rows and an empty frame. A restore in progress follows in the same way, and the
  * last frame holds the total row count. Only one frame of rows is in memory at a time.
+ *
+ * <p>A table of a gated feature is omitted until it has been written to, so that an older release can still read the
+ * snapshot. A table that the snapshot lacks is loaded as empty.
  */
 public final class InternalSnapshot {
 
@@ -48,8 +52,8 @@ public final class InternalSnapshot {
         header.uint64(snapshot.floor());
         Frames.write(header.toByteArray(), out);
         long rows = 0;
-        for (Table<?> table : Tables.ALL) {
-            rows += writeTable("", snapshot.table(table), out);
+        for (TableVersion<?> table : snapshot.tables()) {
+            rows += writeTable("", table, out);
         }
         Staging staging = snapshot.staging();
         if (staging != null) {
@@ -78,6 +82,9 @@ public final class InternalSnapshot {
     }
 
     private static <R> long writeTable(String prefix, TableVersion<R> version, OutputStream out) throws IOException {
+        if (version.table().feature().isGated() && !version.wasWritten()) {
+            return 0;
+        }
         MsgpackWriter header = new MsgpackWriter();
         header.string(prefix + version.table().name());
         header.uint64(version.lastChange());
@@ -105,14 +112,19 @@ public final class InternalSnapshot {
      * @throws IOException if the stream fails, or the snapshot is truncated, corrupt or from a newer version
      */
     public static StateSnapshot read(InputStream in) throws IOException {
+        return read(StateModules.SCHEMA, in);
+    }
+
+    /** Like {@link #read(InputStream)}, for the given schema. */
+    public static StateSnapshot read(Schema schema, InputStream in) throws IOException {
         try {
-            return readAll(in);
+            return readAll(schema, in);
         } catch (MsgpackException | IllegalArgumentException cause) {
             throw new IOException("snapshot is damaged: " + cause.getMessage(), cause);
         }
     }
 
-    private static StateSnapshot readAll(InputStream in) throws IOException {
+    private static StateSnapshot readAll(Schema schema, InputStream in) throws IOException {
         MsgpackReader header = new MsgpackReader(Frames.read(in));
         if (!header.string().equals(FORMAT)) {
             throw new IOException("not a Praetor state snapshot");
@@ -125,7 +137,7 @@ public final class InternalSnapshot {
         @Unsigned long index = header.uint64();
         @Unsigned long offset = header.uint64();
         @Unsigned long floor = header.uint64();
-        List<TableVersion<?>> tables = new ArrayList<>(StateSnapshot.empty().tables());
+        List<TableVersion<?>> tables = new ArrayList<>(schema.emptyState().tables());
         List<TableVersion<?>> staged = new ArrayList<>(tables);
         Staging staging = null;
         long rows = 0;
@@ -137,31 +149,34 @@ public final class InternalSnapshot {
                 if (rows != number) {
                     throw new IOException("snapshot is damaged: found " + rows + " rows, expected " + number);
                 }
-                return StateSnapshot.of(index, offset, floor, KeptRecordMigration.of(tables, floor, true))
+                return StateSnapshot.of(
+                                index, offset, floor, KeptRecordMigration.migrateBaseline(schema, tables, floor, true))
                         .with(
                                 staging == null
                                         ? null
-                                        : staging.with(KeptRecordMigration.of(staged, staging.index(), false)));
+                                        : staging.with(KeptRecordMigration.migrateBaseline(
+                                                schema, staged, staging.index(), false)));
             }
             if (name.equals(STAGING)) {
                 staging = new Staging(next.string(), number, next.uint64(), next.rawString(), staged);
                 continue;
             }
             boolean isStaged = name.startsWith(STAGED);
-            Table<?> table = table(isStaged ? name.substring(STAGED.length()) : name);
+            Table<?> table = table(schema, isStaged ? name.substring(STAGED.length()) : name);
             TableVersion<?> read = readTable(table, number, in);
             (isStaged ? staged : tables).set(table.position(), read);
             rows += read.rows().size();
         }
     }
 
-    private static Table<?> table(String name) throws IOException {
-        for (Table<?> table : Tables.ALL) {
-            if (table.name().equals(name)) {
-                return table;
-            }
+    private static Table<?> table(Schema schema, String name) throws IOException {
+        Table<?> table = schema.table(name);
+        if (table == null) {
+            throw new IOException("snapshot contains table \"" + name
+                    + "\", which this version does not support; the cluster uses a feature of a newer version,"
+                    + " so upgrade this server");
         }
-        throw new IOException("snapshot contains a table unknown to this version: " + name);
+        return table;
     }
 
     private static <R> TableVersion<R> readTable(Table<R> table, @Unsigned long lastChange, InputStream in)

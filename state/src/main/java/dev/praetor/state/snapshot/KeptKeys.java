@@ -31,20 +31,7 @@ final class KeptKeys {
             case PEERING, PEERING_SECRET, RESOURCE -> protobuf(value, 1);
             case PEERING_TRUST_BUNDLE -> protobuf(value, 2);
             case REGISTER -> registration(value);
-            case KVS,
-                    TOMBSTONE,
-                    SESSION,
-                    COORDINATES,
-                    AUTOPILOT,
-                    CHUNKING_STATE,
-                    ACL_TOKEN,
-                    ACL_POLICY,
-                    ACL_ROLE,
-                    ACL_BINDING_RULE,
-                    ACL_AUTH_METHOD,
-                    PREPARED_QUERY,
-                    FEDERATION_STATE,
-                    CONFIG_ENTRY -> throw new IllegalArgumentException(type + " is not kept");
+            default -> throw new IllegalArgumentException(type + " is not kept");
         };
     }
 

@@ -1,53 +1,84 @@
 package dev.praetor.state.snapshot;
 
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.Unsigned;
+import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.kept.KeptTables;
+import dev.praetor.state.schema.RecordFormat;
+import dev.praetor.state.schema.Schema;
+import dev.praetor.state.schema.TableDescriptor;
 import dev.praetor.state.table.TableVersion;
 import dev.praetor.state.table.Transaction;
 import java.util.List;
 
 /**
- * Migrates snapshot records that an earlier version stored verbatim into the tables that this version has for them, so
- * that tokens and policies take effect. The result depends only on the snapshot, so all servers agree.
+ * Moves snapshot records that were kept verbatim into their tables. The result depends only on the state, so all
+ * servers agree.
+ *
+ * <p>Baseline tables are migrated when a Raft snapshot is loaded. The records of a gated feature stay kept until its
+ * first command, because until then the cluster may include servers that lack its tables.
  */
-final class KeptRecordMigration {
+public final class KeptRecordMigration {
 
     private KeptRecordMigration() {}
 
     /**
-     * Returns the migrated tables, or the same ones if there is nothing to migrate.
+     * Returns the tables with the baseline records migrated, or the same tables if there is nothing to migrate.
      *
      * @param index the index of the restore that brought the records
      * @param complete whether that restore has finished, in which case Consul's index rows are migrated too
      * @throws StateException if a record is corrupt
      */
-    static List<TableVersion<?>> of(List<TableVersion<?>> tables, @Unsigned long index, boolean complete)
-            throws StateException {
-        if (!isNeeded(tables)) {
-            return tables;
-        }
+    static List<TableVersion<?>> migrateBaseline(
+            Schema schema, List<TableVersion<?>> tables, @Unsigned long index, boolean complete) throws StateException {
+        List<TableDescriptor> descriptors = schema.descriptors(Feature.BASELINE);
         Transaction transaction = new Transaction(tables);
         transaction.begin(index);
-        RecordReader reader = new RecordReader(transaction, index);
-        for (RecordType type : RecordType.values()) {
-            if (type.table() != null) {
-                reader.adopt(type);
-            }
+        if (!migrateRecords(descriptors, transaction)) {
+            return tables;
         }
         if (complete) {
-            RestoredIndexes.adopt(transaction, index);
+            RestoredIndexes.load(descriptors, transaction, index)
+                    .forEach((table, lastChange) -> transaction.table(table).lastChange(lastChange));
         }
-        transaction.takeChanges();
         return transaction.freeze();
     }
 
-    private static boolean isNeeded(List<TableVersion<?>> tables) {
-        for (RecordType type : RecordType.values()) {
-            if (type.table() != null
-                    && tables.get(KeptTables.KEPT.position()).rows().hasPrefix(KeptTables.prefix(type.number()))) {
-                return true;
+    /**
+     * Migrates the records of a gated feature as part of the current command.
+     *
+     * @throws CommandRejectedException if a record is corrupt; the caller must discard the transaction's writes
+     */
+    public static void migrate(Schema schema, Feature feature, Transaction transaction) {
+        List<TableDescriptor> descriptors = schema.descriptors(feature);
+        try {
+            if (migrateRecords(descriptors, transaction)) {
+                // The tables keep this command's index as their last change, because their contents have just changed.
+                RestoredIndexes.load(descriptors, transaction, transaction.index());
+            }
+        } catch (StateException | MsgpackException corrupt) {
+            throw new CommandRejectedException(
+                    "cannot load the restored records of feature \"" + feature.name() + "\": " + corrupt.getMessage());
+        }
+    }
+
+    /** Returns whether there were any records. */
+    private static boolean migrateRecords(List<TableDescriptor> descriptors, Transaction transaction)
+            throws StateException {
+        boolean found = false;
+        for (TableDescriptor descriptor : descriptors) {
+            RecordFormat format = descriptor.records();
+            if (format != null
+                    && format.migratesKeptRecords()
+                    && transaction
+                            .table(KeptTables.KEPT)
+                            .rows()
+                            .hasPrefix(KeptTables.prefix(format.type().number()))) {
+                new RecordReader(descriptors, transaction, 0).migrate(format.type());
+                found = true;
             }
         }
-        return false;
+        return found;
     }
 }

@@ -1,31 +1,29 @@
 package dev.praetor.state.snapshot;
 
-import dev.praetor.state.Tables;
-import dev.praetor.state.table.Table;
 import org.jspecify.annotations.Nullable;
 
-/** The snapshot record types, in the order in which they are written (wire-rpc.md section 8.2). */
+/** Consul's snapshot record types, in the order in which they are written (wire-rpc.md section 8.2). Consul rejects any other type, so this list changes only when Consul's does. */
 public enum RecordType {
     SERVICE_VIRTUAL_IP(32, "ServiceVirtualIP"),
     FREE_VIRTUAL_IP(33, "FreeVirtualIP"),
     REGISTER(0, "Register"),
     COORDINATES(6, "CoordinateBatchUpdate"),
-    SESSION(3, "Session", Tables.SESSIONS),
-    ACL_TOKEN(17, "ACLToken", Tables.ACL_TOKENS),
-    ACL_POLICY(19, "ACLPolicy", Tables.ACL_POLICIES),
-    ACL_ROLE(23, "ACLRole", Tables.ACL_ROLES),
-    ACL_BINDING_RULE(25, "ACLBindingRule", Tables.ACL_BINDING_RULES),
-    ACL_AUTH_METHOD(27, "ACLAuthMethod", Tables.ACL_AUTH_METHODS),
-    KVS(2, "KVS", Tables.KEYS),
+    SESSION(3, "Session"),
+    ACL_TOKEN(17, "ACLToken"),
+    ACL_POLICY(19, "ACLPolicy"),
+    ACL_ROLE(23, "ACLRole"),
+    ACL_BINDING_RULE(25, "ACLBindingRule"),
+    ACL_AUTH_METHOD(27, "ACLAuthMethod"),
+    KVS(2, "KVS"),
     TOMBSTONE(5, "Tombstone"),
-    PREPARED_QUERY(7, "PreparedQuery", Tables.PREPARED_QUERIES),
-    AUTOPILOT(9, "Autopilot", Tables.AUTOPILOT),
+    PREPARED_QUERY(7, "PreparedQuery"),
+    AUTOPILOT(9, "Autopilot"),
     INTENTION(12, "Intention"),
     CONNECT_CA(13, "ConnectCA"),
     CONNECT_CA_PROVIDER_STATE(14, "ConnectCAProviderState"),
     CONNECT_CA_CONFIG(15, "ConnectCAConfig"),
-    CONFIG_ENTRY(22, "ConfigEntry", Tables.CONFIG_ENTRIES),
-    FEDERATION_STATE(30, "FederationState", Tables.FEDERATION_STATES),
+    CONFIG_ENTRY(22, "ConfigEntry"),
+    FEDERATION_STATE(30, "FederationState"),
     SYSTEM_METADATA(31, "SystemMetadata"),
     INDEX(16, "Index"),
     PEERING(35, "Peering"),
@@ -43,20 +41,9 @@ public enum RecordType {
     private final int number;
     private final String shownName;
 
-    @SuppressWarnings("ImmutableEnumChecker") // a table definition holds no rows
-    private final @Nullable Table<?> table;
-
     RecordType(int number, String shownName) {
-        this(number, shownName, null);
-    }
-
-    /**
-     * @param table the table whose rows have exactly the encoding of these records
-     */
-    RecordType(int number, String shownName, @Nullable Table<?> table) {
         this.number = number;
         this.shownName = shownName;
-        this.table = table;
     }
 
     private static @Nullable RecordType[] byNumber() {
@@ -75,12 +62,6 @@ public enum RecordType {
     /** The name that {@code snapshot inspect} and {@code snapshot decode} give it. */
     public String shownName() {
         return shownName;
-    }
-
-    /** Returns the table whose rows map one-to-one to these records, or {@code null} if there is none. */
-    @Nullable
-    Table<?> table() {
-        return table;
     }
 
     /**

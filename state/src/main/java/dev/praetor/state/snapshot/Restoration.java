@@ -1,12 +1,19 @@
 package dev.praetor.state.snapshot;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.wire.MsgpackException;
+import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.CommandRejectedException;
+import dev.praetor.state.schema.Schema;
+import dev.praetor.state.schema.TableDescriptor;
+import dev.praetor.state.table.StateReader;
+import dev.praetor.state.table.Table;
 import dev.praetor.state.table.Transaction;
 import java.util.Arrays;
+import java.util.Map;
 
 /**
  * Applies the steps of a restore in progress. The restored data stays invisible until the last step. Owned by the apply
@@ -14,13 +21,15 @@ import java.util.Arrays;
  */
 public final class Restoration {
 
+    private final Schema schema;
     private final String id;
     private final Transaction tables;
     private final RecordReader records;
     private long next;
     private Bytes part;
 
-    private Restoration(String id, Transaction tables, RecordReader records, long next, Bytes part) {
+    private Restoration(Schema schema, String id, Transaction tables, RecordReader records, long next, Bytes part) {
+        this.schema = schema;
         this.id = id;
         this.tables = tables;
         this.records = records;
@@ -33,22 +42,27 @@ public final class Restoration {
      *
      * @throws CommandRejectedException if the header is invalid
      */
-    public static Restoration begin(RestoreRequest request) {
-        Transaction tables = new Transaction(StateSnapshot.empty().tables());
-        RecordReader records = new RecordReader(tables, 0);
+    public static Restoration begin(Schema schema, RestoreRequest request) {
+        Transaction tables = new Transaction(schema.emptyState().tables());
+        RecordReader records = reader(schema, tables, 0);
         try {
             records.header(bytes(request).array());
         } catch (StateException | MsgpackException damaged) {
-            throw refusal(damaged);
+            throw rejection(damaged);
         }
-        return new Restoration(request.id(), tables, records, 1, Bytes.EMPTY);
+        return new Restoration(schema, request.id(), tables, records, 1, Bytes.EMPTY);
     }
 
     /** Resumes a restore that was saved in a Raft snapshot. */
-    public static Restoration resume(Staging staging) {
+    public static Restoration resume(Schema schema, Staging staging) {
         Transaction tables = new Transaction(staging.tables());
         return new Restoration(
-                staging.id(), tables, new RecordReader(tables, staging.index()), staging.next(), staging.part());
+                schema, staging.id(), tables, reader(schema, tables, staging.index()), staging.next(), staging.part());
+    }
+
+    /** Records of gated tables are kept verbatim, as on servers that lack those tables. */
+    private static RecordReader reader(Schema schema, Transaction tables, @Unsigned long index) {
+        return new RecordReader(schema.descriptors(Feature.BASELINE), tables, index);
     }
 
     /** Returns the data restored so far. */
@@ -80,7 +94,7 @@ public final class Restoration {
         try {
             records.records(data.array());
         } catch (StateException | MsgpackException damaged) {
-            throw refusal(damaged);
+            throw rejection(damaged);
         }
         tables.takeChanges();
     }
@@ -88,15 +102,32 @@ public final class Restoration {
     /**
      * Completes the restore.
      *
+     * @param current the state that is being replaced
      * @return the restored state, with the highest index found in it
-     * @throws CommandRejectedException if a step is missing
+     * @throws CommandRejectedException if a step is missing or a record is corrupt
      */
-    public StateSnapshot finish(RestoreRequest request) {
+    public StateSnapshot finish(RestoreRequest request, StateReader current) {
         requireNext(request);
         if (!part.isEmpty()) {
             throw new CommandRejectedException("restore failed: a record is not complete");
         }
-        return RestoredIndexes.finish(tables, records.index());
+        @Unsigned long highest = records.index();
+        tables.begin(highest);
+        Map<Table<?>, Long> lastChanges = RestoredIndexes.load(schema.descriptors(Feature.BASELINE), tables, highest);
+        for (Feature feature : schema.gatedFeatures()) {
+            for (TableDescriptor descriptor : schema.descriptors(feature)) {
+                // A feature that is in use stays in use, so its restored records must be readable at once.
+                if (current.table(descriptor.table()).wasWritten()) {
+                    KeptRecordMigration.migrate(schema, feature, tables);
+                    lastChanges.put(descriptor.table(), Math.max(1, highest));
+                }
+            }
+        }
+        for (Table<?> table : schema.tables()) {
+            @Unsigned long fallback = tables.table(table).rows().size() == 0 ? 0 : highest;
+            tables.table(table).lastChange(lastChanges.getOrDefault(table, fallback));
+        }
+        return StateSnapshot.of(highest, 0, 0, tables.freeze());
     }
 
     private void requireNext(RestoreRequest request) {
@@ -106,7 +137,7 @@ public final class Restoration {
         }
     }
 
-    private static CommandRejectedException refusal(Exception damaged) {
+    private static CommandRejectedException rejection(Exception damaged) {
         return new CommandRejectedException("restore failed: " + damaged.getMessage());
     }
 

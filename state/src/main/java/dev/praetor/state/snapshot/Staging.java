@@ -17,7 +17,7 @@ import java.util.List;
  */
 public record Staging(String id, long next, @Unsigned long index, Bytes part, List<TableVersion<?>> tables) {
 
-    Staging with(List<TableVersion<?>> others) {
+    public Staging with(List<TableVersion<?>> others) {
         return new Staging(id, next, index, part, others);
     }
 }

@@ -1,7 +1,8 @@
 package dev.praetor.state.snapshot;
 
 import dev.praetor.model.wire.MsgpackException;
-import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.modules.StateModules;
+import dev.praetor.state.schema.Schema;
 import dev.praetor.state.table.Transaction;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,6 +46,8 @@ public final class StateCheck {
     }
 
     private static RecordReader reader() {
-        return new RecordReader(new Transaction(StateSnapshot.empty().tables()), 0);
+        Schema schema = StateModules.SCHEMA;
+        return new RecordReader(
+                schema.descriptors(), new Transaction(schema.emptyState().tables()), 0);
     }
 }

@@ -1,29 +1,17 @@
 package dev.praetor.state.snapshot;
 
-import dev.praetor.model.catalog.Coordinate;
-import dev.praetor.model.catalog.CoordinateCodec;
-import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.catalog.Node;
-import dev.praetor.model.kv.DirEntry;
-import dev.praetor.model.kv.DirEntryCodec;
-import dev.praetor.model.request.RaftIndex;
-import dev.praetor.model.request.RegisterRequestBuilder;
-import dev.praetor.model.request.RegisterRequestCodec;
-import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.Tables;
-import dev.praetor.state.catalog.CatalogReads;
-import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.kept.KeptRecord;
 import dev.praetor.state.kept.KeptTables;
-import dev.praetor.state.kv.Tombstone;
-import dev.praetor.state.table.Table;
+import dev.praetor.state.modules.StateModules;
+import dev.praetor.state.schema.RecordFormat;
+import dev.praetor.state.schema.Schema;
 import dev.praetor.state.tree.Cursor;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.List;
+import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.SortedMap;
 
@@ -36,18 +24,25 @@ public final class StateStreamWriter {
     /** The approximate number of bytes buffered between writes. */
     private static final int FRAME = 64 << 10;
 
+    private final Schema schema;
     private final StateSnapshot state;
     private final OutputStream out;
     private MsgpackWriter frame = new MsgpackWriter(FRAME);
 
-    private StateStreamWriter(StateSnapshot state, OutputStream out) {
+    private StateStreamWriter(Schema schema, StateSnapshot state, OutputStream out) {
+        this.schema = schema;
         this.state = state;
         this.out = out;
     }
 
     /** Writes the whole state; leaves the stream open and does not flush it. */
     public static void write(StateSnapshot state, OutputStream out) throws IOException {
-        StateStreamWriter writer = new StateStreamWriter(state, out);
+        write(StateModules.SCHEMA, state, out);
+    }
+
+    /** Writes a state that has the given schema. */
+    public static void write(Schema schema, StateSnapshot state, OutputStream out) throws IOException {
+        StateStreamWriter writer = new StateStreamWriter(schema, state, out);
         writer.header();
         for (RecordType type : RecordType.values()) {
             writer.records(type);
@@ -69,37 +64,32 @@ public final class StateStreamWriter {
 
     private void records(RecordType type) throws IOException {
         switch (type) {
-            case REGISTER -> {
-                kept(type);
-                nodes();
-            }
-            case COORDINATES -> coordinates();
-            case TOMBSTONE -> tombstones();
             case INDEX -> indexes();
             case CHUNKING_STATE -> noChunks();
             default -> {
-                if (type.table() == null) {
-                    kept(type);
-                } else {
-                    rows(type, type.table());
+                kept(type);
+                RecordFormat format = schema.format(type);
+                if (format != null) {
+                    rows(format);
                 }
             }
         }
     }
 
-    private <R> void rows(RecordType type, Table<R> table) throws IOException {
-        Cursor<R> cursor = state.table(table).rows().prefix(new byte[0]);
-        while (cursor.next()) {
-            frame.rawByte(type.number());
-            table.form().write(cursor.value(), frame);
-            end();
+    private void rows(RecordFormat format) throws IOException {
+        try {
+            format.write(state, encoder -> {
+                frame.rawByte(format.type().number());
+                encoder.accept(frame);
+                try {
+                    end();
+                } catch (IOException failure) {
+                    throw new UncheckedIOException(failure);
+                }
+            });
+        } catch (UncheckedIOException failure) {
+            throw failure.getCause();
         }
-    }
-
-    private <T> void record(RecordType type, T value, Codec<T> codec) throws IOException {
-        frame.rawByte(type.number());
-        codec.writeMsgpack(value, frame);
-        end();
     }
 
     private void kept(RecordType type) throws IOException {
@@ -111,60 +101,9 @@ public final class StateStreamWriter {
         }
     }
 
-    /** Each node by itself, then with each of its services and its checks. */
-    private void nodes() throws IOException {
-        Cursor<Node> cursor = state.table(Tables.NODES).rows().prefix(new byte[0]);
-        while (cursor.next()) {
-            Node node = cursor.value();
-            record(RecordType.REGISTER, registration(node).build(), RegisterRequestCodec.INSTANCE);
-            for (ServiceInstance instance : CatalogReads.services(state, node.node())) {
-                record(
-                        RecordType.REGISTER,
-                        registration(node).service(instance.service()).build(),
-                        RegisterRequestCodec.INSTANCE);
-            }
-            for (HealthCheck check : CatalogReads.checks(state, node.node())) {
-                record(RecordType.REGISTER, registration(node).check(check).build(), RegisterRequestCodec.INSTANCE);
-            }
-        }
-    }
-
-    private static RegisterRequestBuilder registration(Node node) {
-        return new RegisterRequestBuilder()
-                .datacenter(node.datacenter())
-                .id(node.id())
-                .node(node.node())
-                .address(node.address())
-                .taggedAddresses(node.taggedAddresses())
-                .nodeMeta(node.meta())
-                .locality(node.locality())
-                .raftIndex(node.raftIndex());
-    }
-
-    private void coordinates() throws IOException {
-        Cursor<Coordinate> cursor = state.table(Tables.COORDINATES).rows().prefix(new byte[0]);
-        while (cursor.next()) {
-            frame.rawByte(RecordType.COORDINATES.number());
-            frame.list(List.of(cursor.value()), CoordinateCodec.INSTANCE);
-            end();
-        }
-    }
-
-    private void tombstones() throws IOException {
-        Cursor<Tombstone> cursor = state.table(Tables.TOMBSTONES).rows().prefix(new byte[0]);
-        while (cursor.next()) {
-            Tombstone tombstone = cursor.value();
-            RaftIndex indexes = new RaftIndex(0, tombstone.index());
-            record(
-                    RecordType.TOMBSTONE,
-                    new DirEntry(0, tombstone.key(), 0, null, "", indexes),
-                    DirEntryCodec.INSTANCE);
-        }
-    }
-
     /** Writes Consul's index table, merging the derived rows with those kept from a restore. */
     private void indexes() throws IOException {
-        SortedMap<String, Long> known = ConsulIndexes.of(state);
+        SortedMap<String, Long> known = ConsulIndexes.of(schema, state);
         Cursor<KeptRecord> cursor =
                 state.table(KeptTables.KEPT).rows().prefix(KeptTables.prefix(RecordType.INDEX.number()));
         while (cursor.next()) {

@@ -1,12 +1,6 @@
 package dev.praetor.state.system;
 
-import dev.praetor.state.catalog.CatalogTables;
-import dev.praetor.state.coordinate.CoordinateTables;
 import dev.praetor.state.interest.Interest;
-import dev.praetor.state.session.SessionTables;
-import dev.praetor.state.table.KeyBuilder;
-import dev.praetor.state.table.StateReader;
-import dev.praetor.state.tree.OrderedTree;
 
 /** The kind of query that a mark tracks. The codes are stored in snapshots and must not change. */
 public enum MarkKind {
@@ -70,39 +64,15 @@ public enum MarkKind {
         return switch (this) {
             case INSTANCES, HEALTH, CONNECT_INSTANCES, CONNECT_HEALTH, SERVICE_CHECKS -> new Interest.Service(name);
             case NODE_SERVICES, NODE_CHECKS, NODE_SESSIONS -> new Interest.Node(name);
-            case NODE_COORDINATES -> new Interest.Table(CoordinateTables.COORDINATES.name() + "/" + name);
+            case NODE_COORDINATES -> new Interest.Table("coordinates/" + name);
             case SESSION -> new Interest.Session(name);
             case STATUS -> new Interest.Table(statusTable(name));
-            case SERVICE_NAMES -> new Interest.Table(CatalogTables.SERVICE_NAMES.name());
+            case SERVICE_NAMES -> new Interest.Table("service_names");
         };
     }
 
     /** Returns the pseudo-table name that interests use for the checks with a status. */
     public static String statusTable(String status) {
         return "checks/" + status;
-    }
-
-    /** Whether any row belongs to a subject. */
-    boolean exists(StateReader state, String name) {
-        return switch (this) {
-            case INSTANCES, HEALTH ->
-                has(state.table(CatalogTables.SERVICES).rows(CatalogTables.SERVICES_BY_NAME), name);
-            case CONNECT_INSTANCES, CONNECT_HEALTH ->
-                has(state.table(CatalogTables.SERVICES).rows(CatalogTables.SERVICES_BY_DESTINATION), name);
-            case SERVICE_CHECKS ->
-                has(state.table(CatalogTables.CHECKS).rows(CatalogTables.CHECKS_BY_SERVICE_NAME), name);
-            case NODE_SERVICES -> has(state.table(CatalogTables.NODES).rows(), name);
-            case NODE_CHECKS -> has(state.table(CatalogTables.CHECKS).rows(), name);
-            case NODE_SESSIONS -> has(state.table(SessionTables.SESSIONS).rows(SessionTables.SESSIONS_BY_NODE), name);
-            case NODE_COORDINATES ->
-                has(state.table(CoordinateTables.COORDINATES).rows(), name);
-            case SESSION -> has(state.table(SessionTables.SESSIONS).rows(), name);
-            case STATUS -> has(state.table(CatalogTables.CHECKS).rows(CatalogTables.CHECKS_BY_STATUS), name);
-            case SERVICE_NAMES -> true;
-        };
-    }
-
-    private static boolean has(OrderedTree<?> rows, String name) {
-        return rows.hasPrefix(new KeyBuilder().text(name).build());
     }
 }

@@ -1,36 +1,37 @@
 package dev.praetor.state.system;
 
+import dev.praetor.model.feature.Feature;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Table;
 
 /** The state's bookkeeping tables. */
 public final class SystemTables {
 
-    public static final Table<Mark> MARKS =
-            new Table<>(8, "marks", Mark.FORM, mark -> markKey(mark.kind(), mark.name()), Mark::index);
+    public static final Table<Mark> MARKS = new Table<>(
+            8, "marks", Feature.BASELINE, Mark.FORM, mark -> markKey(mark.kind(), mark.name()), Mark::index);
 
     /** In the order of their indexes. */
     public static final Table<Extinction> EXTINCTIONS = new Table<>(
-            9,
-            "extinctions",
-            Extinction.FORM,
-            extinction -> new KeyBuilder()
-                    .number(extinction.index())
-                    .raw(extinction.kind().code())
-                    .text(extinction.name())
-                    .build(),
-            Extinction::index);
+            9, "extinctions", Feature.BASELINE, Extinction.FORM, SystemTables::extinctionKey, Extinction::index);
 
-    public static final Table<Counter> COUNTERS =
-            new Table<>(10, "counters", Counter.FORM, counter -> counterKey(counter.name()), Counter::value);
+    public static final Table<Counter> COUNTERS = new Table<>(
+            10, "counters", Feature.BASELINE, Counter.FORM, counter -> counterKey(counter.name()), Counter::value);
 
     private SystemTables() {}
 
-    static byte[] markKey(MarkKind kind, String name) {
+    public static byte[] markKey(MarkKind kind, String name) {
         return new KeyBuilder().raw(kind.code()).text(name).build();
     }
 
     static byte[] counterKey(String name) {
         return new KeyBuilder().text(name).build();
+    }
+
+    public static byte[] extinctionKey(Extinction extinction) {
+        return new KeyBuilder()
+                .number(extinction.index())
+                .raw(extinction.kind().code())
+                .text(extinction.name())
+                .build();
     }
 }

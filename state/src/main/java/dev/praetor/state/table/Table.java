@@ -1,5 +1,6 @@
 package dev.praetor.state.table;
 
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.wire.Unsigned;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,20 +13,29 @@ public final class Table<R> {
 
     private final int position;
     private final String name;
+    private final Feature feature;
     private final RowCodec<R> form;
     private final Function<R, byte[]> key;
     private final ToLongFunction<R> measure;
     private final List<Index<R>> indexes = new ArrayList<>();
 
     /**
-     * @param position its position among all tables
+     * @param position its position among all tables; a new table takes the next free one
      * @param name used in interests and, where applicable, in Consul's index table
+     * @param feature the feature that a server must support to read this table from a Raft snapshot
      * @param form the row encoding in Raft snapshots
      * @param measure a row's modify index, which {@link dev.praetor.state.tree.OrderedTree#mark} aggregates
      */
-    public Table(int position, String name, RowCodec<R> form, Function<R, byte[]> key, ToLongFunction<R> measure) {
+    public Table(
+            int position,
+            String name,
+            Feature feature,
+            RowCodec<R> form,
+            Function<R, byte[]> key,
+            ToLongFunction<R> measure) {
         this.position = position;
         this.name = name;
+        this.feature = feature;
         this.form = form;
         this.key = key;
         this.measure = measure;
@@ -44,6 +54,10 @@ public final class Table<R> {
 
     public String name() {
         return name;
+    }
+
+    public Feature feature() {
+        return feature;
     }
 
     /** Returns the row encoding in Raft snapshots. */

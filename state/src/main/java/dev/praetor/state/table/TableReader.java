@@ -15,4 +15,9 @@ public interface TableReader<R> {
     /** The index of the last command that changed a row, 0 for none. */
     @Unsigned
     long lastChange();
+
+    /** Returns whether the table was ever written to, even if it is empty now. */
+    default boolean wasWritten() {
+        return lastChange() != 0 || rows().size() > 0;
+    }
 }

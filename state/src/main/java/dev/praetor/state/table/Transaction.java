@@ -38,8 +38,11 @@ public final class Transaction implements StateReader {
         return index;
     }
 
-    /** Enables {@link #rollback} for this command. Must be called before the first write. */
+    /** Enables {@link #rollback} for this command. Must be called before the first write, unless the command is already protected. */
     public void protect() {
+        if (savepoint != null) {
+            return;
+        }
         if (!changes.isEmpty()) {
             throw new IllegalStateException("protect() must be called before the first write");
         }

@@ -14,13 +14,13 @@ import dev.praetor.model.txn.TxnResult;
 import dev.praetor.model.txn.TxnServiceOp;
 import dev.praetor.model.txn.TxnSessionOp;
 import dev.praetor.state.catalog.CatalogReads;
-import dev.praetor.state.catalog.CheckStore;
-import dev.praetor.state.catalog.NodeStore;
 import dev.praetor.state.catalog.ServiceInstance;
-import dev.praetor.state.catalog.ServiceStore;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.kv.KeyStore;
-import dev.praetor.state.session.SessionStore;
+import dev.praetor.state.lifecycle.CheckStore;
+import dev.praetor.state.lifecycle.NodeStore;
+import dev.praetor.state.lifecycle.ServiceStore;
+import dev.praetor.state.lifecycle.SessionStore;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 

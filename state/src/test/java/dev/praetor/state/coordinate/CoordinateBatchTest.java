@@ -9,6 +9,7 @@ import dev.praetor.model.request.DeregisterRequestBuilder;
 import dev.praetor.model.request.RegisterRequestBuilder;
 import dev.praetor.state.StateMachine;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.command.CommandType;
 import dev.praetor.state.command.MessageType;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +21,7 @@ class CoordinateBatchTest {
     private final StateMachine machine = new StateMachine();
     private long index;
 
-    private void apply(MessageType type, Record request) {
+    private void apply(CommandType type, Record request) {
         machine.apply(++index, new Command(type, request));
     }
 

@@ -3,6 +3,7 @@ package dev.praetor.state.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.state.Machine;
+import dev.praetor.state.modules.StateModules;
 import org.junit.jupiter.api.Test;
 
 /** The row names come from a real snapshot (wire-rpc.md, record 16). */
@@ -12,7 +13,7 @@ class ConsulIndexesTest {
 
     @Test
     void emptyStateHasNoRows() {
-        assertThat(ConsulIndexes.of(machine.snapshot())).isEmpty();
+        assertThat(ConsulIndexes.of(StateModules.SCHEMA, machine.snapshot())).isEmpty();
     }
 
     @Test
@@ -23,7 +24,7 @@ class ConsulIndexesTest {
         machine.register("Alpha", Machine.check("disk", "passing").build());
         machine.deregister("beta", "db", "");
         machine.deregister("beta", "", "");
-        assertThat(ConsulIndexes.of(machine.snapshot()))
+        assertThat(ConsulIndexes.of(StateModules.SCHEMA, machine.snapshot()))
                 .containsEntry("kvs", 1L)
                 .containsEntry("nodes", 6L)
                 .containsEntry("services", 5L)

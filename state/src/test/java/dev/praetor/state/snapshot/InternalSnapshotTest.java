@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.praetor.state.RandomCommands;
 import dev.praetor.state.StateMachine;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.modules.StateModules;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,14 +21,15 @@ class InternalSnapshotTest {
 
     @Test
     void emptyStateSurvives() throws IOException {
-        StateSnapshot read = read(bytes(StateSnapshot.empty()));
+        StateSnapshot read = read(bytes(StateModules.SCHEMA.emptyState()));
         assertThat(read.index()).isZero();
-        assertThat(bytes(read)).isEqualTo(bytes(StateSnapshot.empty()));
+        assertThat(bytes(read)).isEqualTo(bytes(StateModules.SCHEMA.emptyState()));
     }
 
     @Test
     void indexOffsetAndFloorSurvive() throws IOException {
-        StateSnapshot state = StateSnapshot.of(-2, 40, 30, StateSnapshot.empty().tables());
+        StateSnapshot state =
+                StateSnapshot.of(-2, 40, 30, StateModules.SCHEMA.emptyState().tables());
         StateSnapshot read = read(bytes(state));
         assertThat(read.index()).isEqualTo(-2);
         assertThat(read.offset()).isEqualTo(40);

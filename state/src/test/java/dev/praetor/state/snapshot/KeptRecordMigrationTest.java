@@ -28,6 +28,7 @@ import dev.praetor.state.acl.ApplyBootstrap;
 import dev.praetor.state.config.GetConfigEntry;
 import dev.praetor.state.federation.GetFederationState;
 import dev.praetor.state.kept.KeptRecord;
+import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.query.FindPreparedQuery;
 import dev.praetor.state.table.Transaction;
 import java.io.ByteArrayInputStream;
@@ -55,7 +56,7 @@ class KeptRecordMigrationTest {
 
     @Test
     void keptTokensAndPoliciesBecomeRows() throws IOException {
-        Transaction old = new Transaction(StateSnapshot.empty().tables());
+        Transaction old = new Transaction(StateModules.SCHEMA.emptyState().tables());
         old.begin(RESTORED);
         keep(old, RecordType.ACL_TOKEN, MsgpackWriter.encode(token, ACLTokenCodec.INSTANCE));
         keep(old, RecordType.ACL_POLICY, MsgpackWriter.encode(policy, ACLPolicyCodec.INSTANCE));
@@ -80,7 +81,7 @@ class KeptRecordMigrationTest {
                 .name("Geo")
                 .raftIndex(new RaftIndex(5, 6))
                 .build();
-        Transaction old = new Transaction(StateSnapshot.empty().tables());
+        Transaction old = new Transaction(StateModules.SCHEMA.emptyState().tables());
         old.begin(RESTORED);
         keep(old, RecordType.PREPARED_QUERY, MsgpackWriter.encode(query, PreparedQueryCodec.INSTANCE));
         keep(old, RecordType.INDEX, index("prepared-queries", 6));
@@ -93,7 +94,7 @@ class KeptRecordMigrationTest {
     @Test
     void keptFederationStatesBecomeRows() throws IOException {
         FederationState state = new FederationState("dc2", null, Instant.EPOCH, 6, new RaftIndex(5, 6));
-        Transaction old = new Transaction(StateSnapshot.empty().tables());
+        Transaction old = new Transaction(StateModules.SCHEMA.emptyState().tables());
         old.begin(RESTORED);
         keep(
                 old,
@@ -117,7 +118,7 @@ class KeptRecordMigrationTest {
                 .build();
         MsgpackWriter out = new MsgpackWriter();
         ConfigEntrySnapshotFormat.write(entry, out);
-        Transaction old = new Transaction(StateSnapshot.empty().tables());
+        Transaction old = new Transaction(StateModules.SCHEMA.emptyState().tables());
         old.begin(RESTORED);
         keep(old, RecordType.CONFIG_ENTRY, out.toByteArray());
         keep(old, RecordType.INDEX, index("config-entries", 6));

@@ -13,6 +13,7 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.MessageType;
 import dev.praetor.state.kept.KeptRecord;
 import dev.praetor.state.kept.KeptTables;
+import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.snapshot.InternalSnapshot;
 import dev.praetor.state.snapshot.RestoreSteps;
 import dev.praetor.state.snapshot.StateStreamWriter;
@@ -74,7 +75,7 @@ class SystemMetadataTest {
 
     @Test
     void skipsMalformedRestoredEntries() {
-        Transaction tables = new Transaction(StateSnapshot.empty().tables());
+        Transaction tables = new Transaction(StateModules.SCHEMA.emptyState().tables());
         tables.begin(1);
         SystemMetadata.put(tables, new SystemMetadataEntry("a/1", "x", new RaftIndex(1, 1)));
         KeptRecord good = tables.table(KeptTables.KEPT).rows().first();

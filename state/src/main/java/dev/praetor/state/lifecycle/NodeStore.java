@@ -1,15 +1,17 @@
-package dev.praetor.state.catalog;
+package dev.praetor.state.lifecycle;
 
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.request.RaftIndex;
+import dev.praetor.state.catalog.CatalogEquality;
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.catalog.CatalogTables;
+import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.coordinate.CoordinateTables;
-import dev.praetor.state.session.SessionStore;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Transaction;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Writes nodes within a transaction (semantics.md rows 4.1 to 4.5). Runs on the apply thread. */
@@ -33,7 +35,7 @@ public final class NodeStore {
             write(node, transaction.index());
             return;
         }
-        if (!same(present, node)) {
+        if (!CatalogEquality.same(present, node)) {
             write(node, present.raftIndex().createIndex());
         }
     }
@@ -75,18 +77,6 @@ public final class NodeStore {
                 "Error while renaming Node ID: \"" + wanted.id() + "\"" + address + ": Node name "
                         + wanted.node() + " is reserved by node " + holder.id() + " with name " + holder.node() + " ("
                         + holder.address() + ")");
-    }
-
-    /** As in Consul, a change in locality alone is ignored. */
-    static boolean same(Node left, Node right) {
-        return left.id().equals(right.id())
-                && Names.same(left.node(), right.node())
-                && left.address().equals(right.address())
-                && left.datacenter().equals(right.datacenter())
-                && left.partition().equals(right.partition())
-                && left.peerName().equals(right.peerName())
-                && Objects.equals(left.taggedAddresses(), right.taggedAddresses())
-                && Objects.equals(left.meta(), right.meta());
     }
 
     /** Removes a node with its services, checks, coordinates and sessions; nothing happens when it does not exist. */

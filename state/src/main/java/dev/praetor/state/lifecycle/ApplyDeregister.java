@@ -1,4 +1,4 @@
-package dev.praetor.state.catalog;
+package dev.praetor.state.lifecycle;
 
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.state.command.CommandHandler;

@@ -1,20 +1,21 @@
-package dev.praetor.state.catalog;
+package dev.praetor.state.lifecycle;
 
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.session.Session;
+import dev.praetor.state.catalog.CatalogEquality;
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.catalog.CatalogTables;
+import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.command.CommandRejectedException;
-import dev.praetor.state.session.SessionStore;
-import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Transaction;
 
 /** Writes checks within a transaction (semantics.md rows 3.4, 3.6 and 4.6). Runs on the apply thread. */
 public final class CheckStore {
 
     private static final String CRITICAL = "critical";
-    private static final RaftIndex NO_INDEX = new RaftIndex(0, 0);
 
     private final Transaction transaction;
 
@@ -38,7 +39,7 @@ public final class CheckStore {
         }
         HealthCheck present = CatalogReads.check(transaction, check.node(), check.checkId());
         HealthCheck stored = complete(check);
-        boolean changed = present == null || !same(present, stored);
+        boolean changed = present == null || !CatalogEquality.same(present, stored);
         if (changed) {
             long createIndex =
                     present == null ? transaction.index() : present.raftIndex().createIndex();
@@ -67,15 +68,6 @@ public final class CheckStore {
             complete.serviceName(service.service()).serviceTags(service.tags());
         }
         return complete.build();
-    }
-
-    /** Compares two checks, ignoring their indexes. */
-    static boolean same(HealthCheck left, HealthCheck right) {
-        return Names.same(left.node(), right.node()) && content(left).equals(content(right));
-    }
-
-    private static HealthCheck content(HealthCheck check) {
-        return HealthCheckBuilder.from(check).node("").raftIndex(NO_INDEX).build();
     }
 
     /** Deletes a check, if it exists, and invalidates the sessions that depend on it. */

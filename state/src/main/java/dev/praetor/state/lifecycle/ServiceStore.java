@@ -1,10 +1,17 @@
-package dev.praetor.state.catalog;
+package dev.praetor.state.lifecycle;
 
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.Weights;
 import dev.praetor.model.request.RaftIndex;
+import dev.praetor.state.catalog.CatalogEquality;
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.catalog.CatalogTables;
+import dev.praetor.state.catalog.MetaLimits;
+import dev.praetor.state.catalog.ServiceInstance;
+import dev.praetor.state.catalog.ServiceSummary;
+import dev.praetor.state.catalog.TagCounts;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;
 import java.util.List;
@@ -13,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes service instances within a transaction (semantics.md rows 4.1, 4.2 and 4.5). Runs on the apply thread. */
 public final class ServiceStore {
-
-    private static final RaftIndex NO_INDEX = new RaftIndex(0, 0);
 
     private final Transaction transaction;
 
@@ -36,7 +41,7 @@ public final class ServiceStore {
         NodeService stored = normal(service);
         long createIndex = transaction.index();
         if (present != null) {
-            if (same(present.service(), stored)) {
+            if (CatalogEquality.same(present.service(), stored)) {
                 return;
             }
             createIndex = present.service().raftIndex().createIndex();
@@ -66,18 +71,6 @@ public final class ServiceStore {
             return NodeServiceBuilder.from(service).weights(new Weights(1, 1)).build();
         }
         return service;
-    }
-
-    static boolean same(NodeService left, NodeService right) {
-        return content(left).equals(content(right));
-    }
-
-    /** Returns the fields to compare. As in Consul, a change in locality alone is ignored. */
-    private static NodeService content(NodeService service) {
-        return NodeServiceBuilder.from(service)
-                .locality(null)
-                .raftIndex(NO_INDEX)
-                .build();
     }
 
     /** Deletes an instance and its checks, if it exists. */

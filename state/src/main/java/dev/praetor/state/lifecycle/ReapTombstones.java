@@ -1,12 +1,13 @@
-package dev.praetor.state.kv;
+package dev.praetor.state.lifecycle;
 
 import dev.praetor.model.request.TombstoneRequest;
 import dev.praetor.state.command.CommandHandler;
 import dev.praetor.state.command.CommandRejectedException;
+import dev.praetor.state.kv.Tombstones;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
-/** Reaps tombstones. No result. */
+/** Reaps KV tombstones and the marks of deleted subjects. Returns nothing. */
 public final class ReapTombstones implements CommandHandler<TombstoneRequest> {
 
     @Override
@@ -15,6 +16,7 @@ public final class ReapTombstones implements CommandHandler<TombstoneRequest> {
             throw new CommandRejectedException("Invalid Tombstone operation '" + command.op() + "'");
         }
         Tombstones.reap(transaction, command.reapIndex());
+        MarkStore.reap(transaction, command.reapIndex());
         return null;
     }
 }

@@ -1,4 +1,4 @@
-package dev.praetor.state.session;
+package dev.praetor.state.lifecycle;
 
 import dev.praetor.model.request.SessionRequest;
 import dev.praetor.state.command.CommandHandler;

@@ -1,4 +1,4 @@
-package dev.praetor.state.catalog;
+package dev.praetor.state.lifecycle;
 
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
@@ -7,11 +7,13 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.RegisterRequest;
+import dev.praetor.state.catalog.CatalogLimits;
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.command.CommandHandler;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Transaction;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -51,20 +53,8 @@ public final class ApplyRegister implements CommandHandler<RegisterRequest> {
         }
     }
 
-    /** The checks of both fields of a request, in a new list. */
-    static List<HealthCheck> givenChecks(RegisterRequest command) {
-        List<HealthCheck> checks = new ArrayList<>();
-        if (command.checks() != null) {
-            checks.addAll(command.checks());
-        }
-        if (command.check() != null) {
-            checks.add(command.check());
-        }
-        return checks;
-    }
-
     private static List<HealthCheck> checks(RegisterRequest command) {
-        List<HealthCheck> checks = givenChecks(command);
+        List<HealthCheck> checks = CatalogLimits.givenChecks(command);
         checks.replaceAll(check -> complete(check, command));
         for (HealthCheck check : checks) {
             if (!Names.same(check.node(), command.node())) {

@@ -1,4 +1,4 @@
-package dev.praetor.state.session;
+package dev.praetor.state.lifecycle;
 
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.kv.DirEntry;
@@ -7,11 +7,12 @@ import dev.praetor.model.session.ServiceCheck;
 import dev.praetor.model.session.Session;
 import dev.praetor.model.session.SessionBuilder;
 import dev.praetor.state.catalog.CatalogReads;
-import dev.praetor.state.catalog.CheckStore;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.kv.KeyStore;
 import dev.praetor.state.kv.KeyTables;
 import dev.praetor.state.query.QueryStore;
+import dev.praetor.state.session.SessionCheck;
+import dev.praetor.state.session.SessionTables;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Transaction;
 import java.util.ArrayList;

@@ -1,11 +1,13 @@
-package dev.praetor.state.catalog;
+package dev.praetor.state.lifecycle;
 
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.session.Session;
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.catalog.CatalogTables;
+import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.system.MarkKind;
-import dev.praetor.state.system.Marks;
 import dev.praetor.state.table.Change;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Transaction;
@@ -47,14 +49,14 @@ public final class TouchedSubjects {
             case Node node -> node(node);
             case ServiceInstance instance -> {
                 raise(MarkKind.NODE_SERVICES, instance.node());
-                Marks.raise(transaction, MarkKind.SERVICE_NAMES, "");
+                MarkStore.raise(transaction, MarkKind.SERVICE_NAMES, "");
                 instance(instance);
                 health(instance);
             }
             case HealthCheck check -> check(check);
             case Session session -> {
                 raise(MarkKind.NODE_SESSIONS, session.node());
-                Marks.raise(transaction, MarkKind.SESSION, session.id());
+                MarkStore.raise(transaction, MarkKind.SESSION, session.id());
             }
             case Coordinate coordinate -> raise(MarkKind.NODE_COORDINATES, coordinate.node());
             case null, default -> {}
@@ -104,6 +106,6 @@ public final class TouchedSubjects {
     }
 
     private void raise(MarkKind kind, String name) {
-        Marks.raise(transaction, kind, Names.lower(name));
+        MarkStore.raise(transaction, kind, Names.lower(name));
     }
 }

@@ -1,0 +1,31 @@
+package dev.praetor.state.config;
+
+import dev.praetor.model.config.ConfigEntryRequest;
+import dev.praetor.model.config.ConfigEntryRequestCodec;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.state.command.CommandType;
+import dev.praetor.state.schema.StateModule;
+import dev.praetor.state.schema.TableDescriptor;
+import dev.praetor.state.snapshot.RecordType;
+import java.util.List;
+
+/** The config entry table and command. */
+public final class ConfigEntryModule {
+
+    /** Writes or deletes a config entry. Returns a {@link Boolean}, or nothing for an unconditional delete. */
+    public static final CommandType CONFIG_ENTRY = CommandType.of(
+            "CONFIG_ENTRY",
+            22,
+            Feature.BASELINE,
+            ConfigEntryRequestCodec.INSTANCE,
+            new ApplyConfigEntry(),
+            "fsm.config_entry",
+            ConfigEntryRequest::op);
+
+    public static final StateModule MODULE = new StateModule(
+            List.of(TableDescriptor.exported(ConfigTables.ENTRIES, RecordType.CONFIG_ENTRY)
+                    .withIndexRow()),
+            List.of(CONFIG_ENTRY));
+
+    private ConfigEntryModule() {}
+}

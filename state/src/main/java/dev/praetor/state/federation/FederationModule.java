@@ -1,0 +1,32 @@
+package dev.praetor.state.federation;
+
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.federation.FederationStateRequest;
+import dev.praetor.model.federation.FederationStateRequestCodec;
+import dev.praetor.state.command.CommandType;
+import dev.praetor.state.schema.StateModule;
+import dev.praetor.state.schema.TableDescriptor;
+import dev.praetor.state.snapshot.RecordType;
+import java.util.List;
+
+/** The federation state table and command. */
+public final class FederationModule {
+
+    /** Writes or deletes a federation state. Returns {@code true}. The first release skips it, which is safe because that release does not expose federation states. */
+    public static final CommandType FEDERATION_STATE = CommandType.of(
+                    "FEDERATION_STATE",
+                    30,
+                    Feature.BASELINE,
+                    FederationStateRequestCodec.INSTANCE,
+                    new ApplyFederationState(),
+                    "fsm.federation_state",
+                    FederationStateRequest::op)
+            .asIgnorable();
+
+    public static final StateModule MODULE = new StateModule(
+            List.of(TableDescriptor.exported(FederationTables.STATES, RecordType.FEDERATION_STATE)
+                    .withIndexRow()),
+            List.of(FEDERATION_STATE));
+
+    private FederationModule() {}
+}

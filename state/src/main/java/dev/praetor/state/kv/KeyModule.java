@@ -1,0 +1,30 @@
+package dev.praetor.state.kv;
+
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.request.KVSRequest;
+import dev.praetor.model.request.KVSRequestCodec;
+import dev.praetor.state.command.CommandType;
+import dev.praetor.state.schema.StateModule;
+import dev.praetor.state.schema.TableDescriptor;
+import dev.praetor.state.snapshot.RecordType;
+import java.util.List;
+
+/** The tables and commands of the KV store. */
+public final class KeyModule {
+
+    /**
+     * Writes keys. Returns a {@link Boolean} for {@code cas}, {@code delete-cas}, {@code lock} and {@code unlock},
+     * otherwise nothing.
+     */
+    public static final CommandType KVS = CommandType.of(
+            "KVS", 2, Feature.BASELINE, KVSRequestCodec.INSTANCE, new ApplyKeyCommand(), "fsm.kvs", KVSRequest::op);
+
+    public static final StateModule MODULE = new StateModule(
+            List.of(
+                    TableDescriptor.exported(KeyTables.KEYS, RecordType.KVS).withIndexRow(),
+                    TableDescriptor.exported(KeyTables.TOMBSTONES, new TombstoneRecords())
+                            .withIndexRow()),
+            List.of(KVS));
+
+    private KeyModule() {}
+}

@@ -1,0 +1,105 @@
+package dev.praetor.state.lifecycle;
+
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.Node;
+import dev.praetor.model.request.RegisterRequest;
+import dev.praetor.model.request.RegisterRequestBuilder;
+import dev.praetor.model.request.RegisterRequestCodec;
+import dev.praetor.model.wire.MsgpackReader;
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.catalog.CatalogTables;
+import dev.praetor.state.catalog.ServiceInstance;
+import dev.praetor.state.schema.RecordFormat;
+import dev.praetor.state.snapshot.RecordType;
+import dev.praetor.state.table.StateReader;
+import dev.praetor.state.table.Transaction;
+import dev.praetor.state.tree.Cursor;
+
+/** Consul stores a node as one registration, followed by one for each of its services and checks. Registrations imported from a peer are kept verbatim. */
+final class RegisterRecords implements RecordFormat {
+
+    @Override
+    public RecordType type() {
+        return RecordType.REGISTER;
+    }
+
+    @Override
+    public void write(StateReader state, Sink sink) {
+        Cursor<Node> nodes = state.table(CatalogTables.NODES).rows().prefix(new byte[0]);
+        while (nodes.next()) {
+            Node node = nodes.value();
+            add(registration(node), sink);
+            for (ServiceInstance instance : CatalogReads.services(state, node.node())) {
+                add(registration(node).service(instance.service()), sink);
+            }
+            for (HealthCheck check : CatalogReads.checks(state, node.node())) {
+                add(registration(node).check(check), sink);
+            }
+        }
+    }
+
+    @Override
+    public boolean load(MsgpackReader in, Target target) {
+        RegisterRequest request = RegisterRequestCodec.INSTANCE.readMsgpack(in);
+        if (!request.peerName().isEmpty()) {
+            return false;
+        }
+        Transaction tables = target.tables();
+        boolean nodeOnly = request.service() == null && request.check() == null && request.checks() == null;
+        if (nodeOnly || CatalogReads.node(tables, request.node()) == null) {
+            target.observe(request.raftIndex());
+            tables.put(CatalogTables.NODES, node(request));
+        }
+        if (request.service() != null) {
+            target.observe(request.service().raftIndex());
+            new ServiceStore(tables).restore(request.node(), request.service());
+        }
+        if (request.check() != null) {
+            loadCheck(request.check(), target);
+        }
+        if (request.checks() != null) {
+            request.checks().forEach(check -> loadCheck(check, target));
+        }
+        return true;
+    }
+
+    @Override
+    public boolean migratesKeptRecords() {
+        return false;
+    }
+
+    private static void add(RegisterRequestBuilder registration, Sink sink) {
+        sink.add(out -> RegisterRequestCodec.INSTANCE.writeMsgpack(registration.build(), out));
+    }
+
+    private static void loadCheck(HealthCheck check, Target target) {
+        target.observe(check.raftIndex());
+        target.tables().put(CatalogTables.CHECKS, check);
+    }
+
+    private static RegisterRequestBuilder registration(Node node) {
+        return new RegisterRequestBuilder()
+                .datacenter(node.datacenter())
+                .id(node.id())
+                .node(node.node())
+                .address(node.address())
+                .taggedAddresses(node.taggedAddresses())
+                .nodeMeta(node.meta())
+                .locality(node.locality())
+                .raftIndex(node.raftIndex());
+    }
+
+    private static Node node(RegisterRequest request) {
+        return new Node(
+                request.id(),
+                request.node(),
+                request.address(),
+                request.datacenter(),
+                "",
+                "",
+                request.taggedAddresses(),
+                request.nodeMeta(),
+                request.locality(),
+                request.raftIndex());
+    }
+}

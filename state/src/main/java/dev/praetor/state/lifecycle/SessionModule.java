@@ -1,0 +1,33 @@
+package dev.praetor.state.lifecycle;
+
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.request.SessionRequest;
+import dev.praetor.model.request.SessionRequestCodec;
+import dev.praetor.state.command.CommandType;
+import dev.praetor.state.schema.StateModule;
+import dev.praetor.state.schema.TableDescriptor;
+import dev.praetor.state.session.SessionTables;
+import java.util.List;
+
+/** The session tables and commands. */
+public final class SessionModule {
+
+    /** Creates or destroys a session. Returns the ID as a {@link String} for {@code create}, otherwise nothing. */
+    public static final CommandType SESSION = CommandType.of(
+            "SESSION",
+            3,
+            Feature.BASELINE,
+            SessionRequestCodec.INSTANCE,
+            new ApplySessionCommand(),
+            "fsm.session",
+            SessionRequest::op);
+
+    public static final StateModule MODULE = new StateModule(
+            List.of(
+                    TableDescriptor.exported(SessionTables.SESSIONS, new SessionRecords())
+                            .withIndexRow(),
+                    TableDescriptor.internal(SessionTables.SESSION_CHECKS)),
+            List.of(SESSION));
+
+    private SessionModule() {}
+}

@@ -1,0 +1,27 @@
+package dev.praetor.state.operator;
+
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.operator.AutopilotSetConfigRequestCodec;
+import dev.praetor.state.command.CommandType;
+import dev.praetor.state.schema.StateModule;
+import dev.praetor.state.schema.TableDescriptor;
+import dev.praetor.state.snapshot.RecordType;
+import java.util.List;
+
+/** The autopilot configuration table and command. */
+public final class AutopilotModule {
+
+    /** Replaces the autopilot settings. Returns a {@link Boolean} for {@code cas}, otherwise nothing. */
+    public static final CommandType AUTOPILOT = CommandType.of(
+            "AUTOPILOT",
+            9,
+            Feature.BASELINE,
+            AutopilotSetConfigRequestCodec.INSTANCE,
+            new ApplyAutopilot(),
+            "fsm.autopilot");
+
+    public static final StateModule MODULE = new StateModule(
+            List.of(TableDescriptor.exported(AutopilotTable.AUTOPILOT, RecordType.AUTOPILOT)), List.of(AUTOPILOT));
+
+    private AutopilotModule() {}
+}

@@ -1,0 +1,49 @@
+package dev.praetor.state.system;
+
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.operator.SystemMetadataRequest;
+import dev.praetor.model.operator.SystemMetadataRequestCodec;
+import dev.praetor.model.request.RestoreRequestCodec;
+import dev.praetor.state.command.CommandType;
+import dev.praetor.state.kept.KeptTables;
+import dev.praetor.state.schema.StateModule;
+import dev.praetor.state.schema.TableDescriptor;
+import dev.praetor.state.table.Transaction;
+import java.util.List;
+
+/** The tables and commands that belong to no single feature. */
+public final class SystemModule {
+
+    /** Writes or deletes a system metadata entry. Returns nothing. The first release skips it, which is safe because no client response there depends on these entries. */
+    public static final CommandType SYSTEM_METADATA = CommandType.of(
+                    "SYSTEM_METADATA",
+                    31,
+                    Feature.BASELINE,
+                    SystemMetadataRequestCodec.INSTANCE,
+                    new ApplySystemMetadata(),
+                    "fsm.system_metadata",
+                    SystemMetadataRequest::op)
+            .asIgnorable();
+
+    /**
+     * One step of a user restore. Returns nothing. Specific to Praetor, with the last number below Consul Enterprise's
+     * range. The state machine handles it directly, because it replaces all tables.
+     */
+    public static final CommandType RESTORE = CommandType.of(
+            "RESTORE",
+            63,
+            Feature.BASELINE,
+            RestoreRequestCodec.INSTANCE,
+            SystemModule::rejectRestore,
+            "raft.fsm.restore");
+
+    public static final StateModule MODULE = new StateModule(
+            List.of(TableDescriptor.internal(SystemTables.COUNTERS), TableDescriptor.internal(KeptTables.KEPT)),
+            List.of(SYSTEM_METADATA, RESTORE));
+
+    private SystemModule() {}
+
+    private static Object rejectRestore(Record request, Transaction transaction) {
+        throw new IllegalArgumentException("a restore is not applied within a transaction");
+    }
+}

@@ -1,0 +1,19 @@
+package dev.praetor.state.txn;
+
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.request.TxnRequestCodec;
+import dev.praetor.state.command.CommandType;
+import dev.praetor.state.schema.StateModule;
+import java.util.List;
+
+/** The transaction command, which writes to the tables of other modules. */
+public final class TxnModule {
+
+    /** Applies a transaction. Returns a {@link dev.praetor.model.txn.TxnResponse}, even if operations failed. */
+    public static final CommandType TXN =
+            CommandType.of("TXN", 8, Feature.BASELINE, TxnRequestCodec.INSTANCE, new ApplyTxn(), "fsm.txn");
+
+    public static final StateModule MODULE = new StateModule(List.of(), List.of(TXN));
+
+    private TxnModule() {}
+}
