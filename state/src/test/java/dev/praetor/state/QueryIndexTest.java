@@ -6,8 +6,12 @@ import dev.praetor.state.command.Command;
 import dev.praetor.state.command.MessageType;
 import dev.praetor.state.interest.InterestIndex;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.table.Interest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,9 +28,12 @@ class QueryIndexTest {
         StateMachine machine = new StateMachine();
         List<Query<?>> queries = AllQueries.list();
         InterestIndex<Query<?>> interests = new InterestIndex<>();
+        Map<Query<?>, Interest> registered = new HashMap<>();
         List<Indexed<?>> answers = new ArrayList<>();
         for (Query<?> query : queries) {
-            interests.add(query.interest(), query);
+            Interest interest = interestOn(machine.snapshot(), query);
+            interests.add(interest, query);
+            registered.put(query, interest);
             answers.add(query.run(machine.snapshot()));
         }
         int changed = 0;
@@ -49,16 +56,25 @@ class QueryIndexTest {
                     assertThat(after.index()).as(what).isEqualTo(index);
                     assertThat(touched).as(what).contains(query);
                 }
-                if (after.index() != before.index() && !touched.contains(query)) {
+                if (after.index() != before.index()
+                        && !touched.contains(query)
+                        && after.index() != query.sharedIndex(snapshot)) {
                     assertThat(command.type()).as(what).isEqualTo(MessageType.TOMBSTONE);
                 }
                 answers.set(position, after);
             }
+            for (Query<?> query : touched) {
+                Interest next = interestOn(snapshot, query);
+                interests.replace(registered.put(query, next), next, query);
+            }
         }
         assertThat(changed).isGreaterThan(1_000);
-        for (Query<?> query : queries) {
-            interests.remove(query.interest(), query);
-        }
+        registered.forEach((query, interest) -> interests.remove(interest, query));
         assertThat(interests.all()).isEmpty();
+    }
+
+    private static <T> Interest interestOn(StateSnapshot snapshot, Query<T> query) {
+        return Objects.requireNonNullElseGet(
+                query.interestOf(query.run(snapshot).value()), query::interest);
     }
 }

@@ -3,6 +3,7 @@ package dev.praetor.server.history;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.ChangeSet;
+import dev.praetor.state.CommandChanges;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.CatalogTables;
@@ -58,10 +59,12 @@ final class StatusIndexes {
 
     void changed(StateSnapshot state, ChangeSet changes) {
         known = state.index();
-        changes.forEach(CatalogTables.CHECKS, change -> changed(change, state.index()));
+        for (CommandChanges command : changes.commands()) {
+            command.forEach(CatalogTables.CHECKS, change -> changed(change, command.index()));
+        }
     }
 
-    private void changed(Change<HealthCheck> change, @Unsigned long newest) {
+    private void changed(Change<HealthCheck> change, @Unsigned long commandIndex) {
         HealthCheck before = change.before();
         HealthCheck after = change.after();
         if (after == null || after.status().equals(PASSING)) {
@@ -79,7 +82,7 @@ final class StatusIndexes {
         boolean same = before != null && before.raftIndex().modifyIndex() == index;
         statuses.put(
                 key(after.node(), after.checkId()),
-                new CheckStatus(after.node(), after.checkId(), after.status(), same ? newest : index));
+                new CheckStatus(after.node(), after.checkId(), after.status(), same ? commandIndex : index));
     }
 
     /**

@@ -5,7 +5,6 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.server.auth.AclFilter;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.state.catalog.Imported;
 import dev.praetor.state.interest.Query;
 import java.util.Map;
 
@@ -65,11 +64,6 @@ public record Read<T, V, R>(
         Assembly<V, R> reporting =
                 rights.isNamed() ? assembly : (data, meta) -> assembly.reply(data, meta.filteredByAcls(false));
         return new Read<>(query, hiding.sightOf(rights.authorizer()), rule, reporting, listing, rights.atOnce());
-    }
-
-    /** The same catalog read over the data imported from a peer; this read if the name is empty. */
-    public Read<T, V, R> ofPeer(String peerName) {
-        return peerName.isEmpty() ? this : new Read<>(new Imported<>(query), sight, rule, assembly, listing, atOnce);
     }
 
     /**

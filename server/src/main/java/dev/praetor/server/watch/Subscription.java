@@ -3,7 +3,9 @@ package dev.praetor.server.watch;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.interest.InterestIndex;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.table.Interest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -25,9 +27,11 @@ import org.jspecify.annotations.Nullable;
  * <p>A reader inserts its waiter and then rechecks the result. The apply thread sets the mark and then checks for
  * waiters. Both fields are volatile, so either the waiter sees the mark or the apply thread sees the waiter. The
  * scheduled delivery resets its flag before it evaluates.
+ * <p>A result may name its own interest. Commits between its snapshot and the registration of that interest may set no
+ * mark, so the result counts as marked up to the latest snapshot at registration, and a delivery is scheduled.
  * <h2>Locks</h2>
  * Evaluation has its own lock, so that identical reads evaluate once and the apply thread never waits for an
- * evaluation. This object's lock guards the waiter lists. Neither lock is held while responding to waiters.
+ * evaluation. This object's lock guards the waiter lists and the interest. Neither lock is held while responding to waiters.
  */
 final class Subscription<T> {
 
@@ -35,18 +39,40 @@ final class Subscription<T> {
 
     private final Watches engine;
     private final Query<T> query;
+    private final InterestIndex<Subscription<?>> interests;
     private final Object evaluating = new Object();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final CopyOnWriteArrayList<View<T, ?>> views = new CopyOnWriteArrayList<>();
     private volatile @Nullable Evaluation<T> evaluation;
     private volatile @Unsigned long markedAt;
     private volatile @Unsigned long replacedAt;
+
+    /** The latest snapshot when the interest last changed. Marks up to this index may have been missed. */
+    private volatile @Unsigned long interestChangedAt;
+
+    /** The registered interest, or null while unregistered. Guarded by this object's lock. */
+    private @Nullable Interest interest;
+
     private volatile int waiting;
     private boolean closed;
 
-    Subscription(Watches engine, Query<T> query) {
+    Subscription(Watches engine, Query<T> query, InterestIndex<Subscription<?>> interests) {
+        this.interests = interests;
         this.engine = engine;
         this.query = query;
+    }
+
+    /** Starts receiving marks. Must be called before the first evaluation. */
+    synchronized void register() {
+        interest = query.interest();
+        interests.add(interest, this);
+    }
+
+    synchronized void unregister() {
+        if (interest != null) {
+            interests.remove(interest, this);
+            interest = null;
+        }
     }
 
     Query<T> query() {
@@ -86,29 +112,36 @@ final class Subscription<T> {
     @Nullable
     Evaluation<T> atHand() {
         Evaluation<T> known = evaluation;
-        return known != null && holds(known, engine.snapshot().index()) ? known : null;
+        return known != null && holds(known, engine.snapshot()) ? known : null;
     }
 
     /** Returns the result for the latest snapshot, evaluating the query unless the cached result is still valid. */
     Evaluation<T> current() {
         StateSnapshot snapshot = engine.snapshot();
         Evaluation<T> known = evaluation;
-        if (known != null && holds(known, snapshot.index())) {
+        if (known != null && holds(known, snapshot)) {
             return known;
         }
+        Evaluation<T> fresh;
+        boolean interestChanged;
         synchronized (evaluating) {
             snapshot = engine.snapshot();
             known = evaluation;
-            if (known != null && holds(known, snapshot.index())) {
+            if (known != null && holds(known, snapshot)) {
                 return known;
             }
-            Evaluation<T> made = evaluate(snapshot, known);
-            evaluation = made;
-            if (known != null && known.encodings() != made.encodings()) {
+            fresh = evaluate(snapshot, known);
+            Interest next = query.interestOf(fresh.found().value());
+            interestChanged = next != null && changeInterest(next, snapshot);
+            evaluation = fresh;
+            if (known != null && known.encodings() != fresh.encodings()) {
                 known.encodings().release();
             }
-            return made;
         }
+        if (interestChanged && waiting > 0) {
+            schedule();
+        }
+        return fresh;
     }
 
     /** The estimated memory of the current result, in bytes. Rows are mostly shared with the state, so only their number counts. */
@@ -127,22 +160,40 @@ final class Subscription<T> {
         return rows * ROW_BYTES;
     }
 
-    private boolean holds(Evaluation<T> known, @Unsigned long index) {
+    private boolean holds(Evaluation<T> known, StateSnapshot snapshot) {
+        @Unsigned long index = snapshot.index();
         if (Long.compareUnsigned(known.at(), index) >= 0) {
             return Long.compareUnsigned(known.at(), replacedAt) >= 0;
         }
-        return Long.compareUnsigned(engine.marked(), index) >= 0 && Long.compareUnsigned(known.at(), markedAt) >= 0;
+        return Long.compareUnsigned(engine.marked(), index) >= 0
+                && Long.compareUnsigned(known.at(), markedAt) >= 0
+                && Long.compareUnsigned(known.at(), interestChangedAt) >= 0
+                && Long.compareUnsigned(known.found().index(), query.sharedIndex(snapshot)) >= 0;
     }
 
     private Evaluation<T> evaluate(StateSnapshot snapshot, @Nullable Evaluation<T> known) {
         Indexed<T> found = query.run(snapshot);
         engine.countEvaluation();
+
         if (known != null
                 && known.found().index() == found.index()
                 && Long.compareUnsigned(known.at(), replacedAt) >= 0) {
             return known.holdingAt(snapshot.index());
         }
         return new Evaluation<>(snapshot.index(), found, engine.newEncodings());
+    }
+
+    /** Registers the interest of a result that was evaluated on a snapshot. Returns whether the interest changed. */
+    private synchronized boolean changeInterest(Interest next, StateSnapshot snapshot) {
+        if (interest == null || interest.equals(next)) {
+            return false;
+        }
+        // The previous result must be invalid before the old interest stops receiving marks.
+        interestChangedAt = snapshot.index();
+        interests.replace(interest, next, this);
+        interest = next;
+        interestChangedAt = engine.snapshot().index();
+        return true;
     }
 
     /**

@@ -260,15 +260,15 @@ public final class Watches implements CommitListener {
     }
 
     private <T> Subscription<T> subscribe(Query<T> query) {
-        Subscription<T> made = new Subscription<>(this, query);
-        interests.add(query.interest(), made);
-        return made;
+        Subscription<T> subscription = new Subscription<>(this, query, interests);
+        subscription.register();
+        return subscription;
     }
 
     /** Removes a closed subscription. It must become unreachable before it stops receiving marks. */
     void remove(Subscription<?> subscription) {
         subscriptions.remove(subscription.query(), subscription);
-        interests.remove(subscription.query().interest(), subscription);
+        subscription.unregister();
     }
 
     @Override

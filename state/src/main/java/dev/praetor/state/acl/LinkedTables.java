@@ -2,7 +2,8 @@ package dev.praetor.state.acl;
 
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.Table;
 import java.util.List;
 
@@ -22,7 +23,7 @@ final class LinkedTables {
 
     static Interest interest(Table<?> table) {
         return new Interest.AnyOf(of(table).stream()
-                .<Interest>map(each -> new Interest.Table(each.name()))
+                .<Interest>map(each -> each.interest(Scope.LOCAL))
                 .toList());
     }
 

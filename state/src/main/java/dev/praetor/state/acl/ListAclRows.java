@@ -2,9 +2,9 @@ package dev.praetor.state.acl;
 
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.table.Index;
+import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.Table;
 import dev.praetor.state.table.TableVersion;
 import dev.praetor.state.tree.OrderedTree;

@@ -3,19 +3,24 @@ package dev.praetor.state.catalog;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.tree.Cursor;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Catalog lookups, on a snapshot or within a transaction. */
+/** Catalog lookups, on a snapshot or within a transaction. Methods without a scope read the local one. */
 public final class CatalogReads {
 
     private CatalogReads() {}
 
     public static @Nullable Node node(StateReader state, String name) {
-        return state.table(CatalogTables.NODES).rows().get(CatalogTables.nodeKey(name));
+        return node(state, Scope.LOCAL, name);
+    }
+
+    public static @Nullable Node node(StateReader state, Scope scope, String name) {
+        return state.table(CatalogTables.NODES).rows().get(CatalogTables.nodeKey(scope, name));
     }
 
     /** The node with an ID. */
@@ -24,21 +29,22 @@ public final class CatalogReads {
                 ? null
                 : state.table(CatalogTables.NODES)
                         .rows(CatalogTables.NODES_BY_ID)
-                        .get(CatalogTables.idKey(id));
+                        .get(CatalogTables.idKey(Scope.LOCAL, id));
     }
 
     /**
      * The only node whose ID begins with at least two hexadecimal digits, dashes aside; null when there are several.
      * An odd last character is ignored as in Consul.
      */
-    static @Nullable Node nodeByIdPrefix(StateReader state, String start) {
+    static @Nullable Node nodeByIdPrefix(StateReader state, Scope scope, String start) {
         String even = start.substring(0, start.length() / 2 * 2);
         long digits = even.chars().filter(character -> character != '-').count();
         if (digits < 2 || digits % 2 != 0) {
             return null;
         }
-        Cursor<Node> nodes =
-                state.table(CatalogTables.NODES).rows(CatalogTables.NODES_BY_ID).prefix(CatalogTables.idKey(even));
+        Cursor<Node> nodes = state.table(CatalogTables.NODES)
+                .rows(CatalogTables.NODES_BY_ID)
+                .prefix(CatalogTables.idKey(scope, even));
         if (!nodes.next()) {
             return null;
         }
@@ -67,9 +73,13 @@ public final class CatalogReads {
 
     /** The instances on a node, by ID. */
     public static List<ServiceInstance> services(StateReader state, String node) {
+        return services(state, Scope.LOCAL, node);
+    }
+
+    public static List<ServiceInstance> services(StateReader state, Scope scope, String node) {
         return state.table(CatalogTables.SERVICES)
                 .rows()
-                .prefix(CatalogTables.nodeKey(node))
+                .prefix(CatalogTables.nodeKey(scope, node))
                 .toList();
     }
 
@@ -80,9 +90,13 @@ public final class CatalogReads {
 
     /** The checks of a node and of the services on it, by ID. */
     public static List<HealthCheck> checks(StateReader state, String node) {
+        return checks(state, Scope.LOCAL, node);
+    }
+
+    public static List<HealthCheck> checks(StateReader state, Scope scope, String node) {
         return state.table(CatalogTables.CHECKS)
                 .rows()
-                .prefix(CatalogTables.nodeKey(node))
+                .prefix(CatalogTables.nodeKey(scope, node))
                 .toList();
     }
 

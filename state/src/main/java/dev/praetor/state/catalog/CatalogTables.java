@@ -10,6 +10,7 @@ import dev.praetor.state.table.Index;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.RowCodec;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.Table;
 import java.nio.charset.StandardCharsets;
 
@@ -25,7 +26,8 @@ public final class CatalogTables {
             node -> node.raftIndex().modifyIndex());
 
     /** Nodes by ID, if they have one. */
-    public static final Index<Node> NODES_BY_ID = NODES.index(node -> node.id().isEmpty() ? null : idKey(node.id()));
+    public static final Index<Node> NODES_BY_ID =
+            NODES.index(node -> node.id().isEmpty() ? null : idKey(Scope.LOCAL, node.id()));
 
     public static final Table<ServiceInstance> SERVICES = new Table<>(
             5,
@@ -88,12 +90,16 @@ public final class CatalogTables {
     private CatalogTables() {}
 
     public static byte[] nodeKey(String node) {
-        return new KeyBuilder().name(node).build();
+        return nodeKey(Scope.LOCAL, node);
+    }
+
+    static byte[] nodeKey(Scope scope, String node) {
+        return new KeyBuilder(scope).name(node).build();
     }
 
     /** Returns the key for a node ID, or the key prefix for a partial ID. */
-    static byte[] idKey(String id) {
-        return new KeyBuilder()
+    static byte[] idKey(Scope scope, String id) {
+        return new KeyBuilder(scope)
                 .raw(Names.lower(id.replace("-", "")).getBytes(StandardCharsets.UTF_8))
                 .build();
     }

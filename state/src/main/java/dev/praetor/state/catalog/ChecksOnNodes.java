@@ -4,7 +4,8 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,24 +16,22 @@ final class ChecksOnNodes {
     private ChecksOnNodes() {}
 
     static Indexed<List<HealthCheck>> filter(
-            StateSnapshot snapshot, Indexed<List<HealthCheck>> checks, Map<String, String> nodeMeta) {
+            StateSnapshot snapshot, Scope scope, Indexed<List<HealthCheck>> checks, Map<String, String> nodeMeta) {
         if (nodeMeta.isEmpty()) {
             return checks;
         }
         List<HealthCheck> kept = new ArrayList<>();
         for (HealthCheck check : checks.value()) {
-            Node node = CatalogReads.node(snapshot, check.node());
+            Node node = CatalogReads.node(snapshot, scope, check.node());
             if (node != null && CatalogReads.matches(node.meta(), nodeMeta)) {
                 kept.add(check);
             }
         }
         return snapshot.indexed(
-                Math.max(checks.index(), snapshot.table(CatalogTables.NODES).lastChange()), kept);
+                Math.max(checks.index(), snapshot.table(CatalogTables.NODES).lastChange(scope)), kept);
     }
 
-    static Interest interest(Interest checks, Map<String, String> nodeMeta) {
-        return nodeMeta.isEmpty()
-                ? checks
-                : new Interest.AnyOf(List.of(checks, new Interest.Table(CatalogTables.NODES.name())));
+    static Interest interest(Scope scope, Interest checks, Map<String, String> nodeMeta) {
+        return nodeMeta.isEmpty() ? checks : new Interest.AnyOf(List.of(checks, CatalogTables.NODES.interest(scope)));
     }
 }

@@ -3,9 +3,10 @@ package dev.praetor.state.catalog;
 import dev.praetor.model.operator.ServiceUsage;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.tree.Cursor;
 import java.util.List;
 import java.util.SortedMap;
@@ -52,7 +53,7 @@ public record CountUsage() implements Query<ServiceUsage> {
 
     @Override
     public Interest interest() {
-        return new Interest.AnyOf(List.of(
-                new Interest.Table(CatalogTables.NODES.name()), new Interest.Table(CatalogTables.SERVICES.name())));
+        return new Interest.AnyOf(
+                List.of(CatalogTables.NODES.interest(Scope.LOCAL), CatalogTables.SERVICES.interest(Scope.LOCAL)));
     }
 }

@@ -5,31 +5,40 @@ import dev.praetor.model.catalog.NodeInfo;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.system.MarkKind;
 import dev.praetor.state.system.Marks;
+import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.Names;
+import dev.praetor.state.table.Scope;
 import org.jspecify.annotations.Nullable;
 
 /** A node with its services and checks, both by ID; null when there is none of that name. */
-public record GetNodeInfo(String node) implements Query<@Nullable NodeInfo> {
+public record GetNodeInfo(Scope scope, String node) implements Query<@Nullable NodeInfo> {
 
     public GetNodeInfo {
         node = Names.lower(node);
+    }
+
+    /** Reads the local scope. */
+    public GetNodeInfo(String node) {
+        this(Scope.LOCAL, node);
     }
 
     @Override
     public Indexed<@Nullable NodeInfo> run(StateSnapshot snapshot) {
         @Unsigned
         long index = Math.max(
-                Marks.index(snapshot, MarkKind.NODE_SERVICES, node), Marks.index(snapshot, MarkKind.NODE_CHECKS, node));
-        Node found = CatalogReads.node(snapshot, node);
-        return found == null ? snapshot.absent(index) : snapshot.indexed(index, ListNodeInfos.of(snapshot, found));
+                Marks.index(snapshot, scope, MarkKind.NODE_SERVICES, node),
+                Marks.index(snapshot, scope, MarkKind.NODE_CHECKS, node));
+        Node found = CatalogReads.node(snapshot, scope, node);
+        return found == null
+                ? snapshot.absent(index)
+                : snapshot.indexed(index, ListNodeInfos.of(snapshot, scope, found));
     }
 
     @Override
     public Interest interest() {
-        return new Interest.Node(node);
+        return new Interest.Node(scope, node);
     }
 }

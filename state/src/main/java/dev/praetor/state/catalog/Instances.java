@@ -7,6 +7,7 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.catalog.Weights;
 import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.tree.OrderedTree;
 import java.util.ArrayList;
@@ -18,10 +19,10 @@ final class Instances {
     private Instances() {}
 
     /** The instances of a service, or its mesh endpoints, by node and ID. */
-    static List<ServiceInstance> of(StateReader state, String name, boolean connect) {
+    static List<ServiceInstance> of(StateReader state, Scope scope, String name, boolean connect) {
         return state.table(CatalogTables.SERVICES)
                 .rows(connect ? CatalogTables.SERVICES_BY_DESTINATION : CatalogTables.SERVICES_BY_NAME)
-                .prefix(new KeyBuilder().name(name).build())
+                .prefix(new KeyBuilder(scope).name(name).build())
                 .toList();
     }
 
@@ -34,8 +35,8 @@ final class Instances {
         return node;
     }
 
-    static CheckServiceNode withChecks(StateReader state, ServiceInstance instance) {
-        byte[] nodeKey = CatalogTables.nodeKey(instance.node());
+    static CheckServiceNode withChecks(StateReader state, Scope scope, ServiceInstance instance) {
+        byte[] nodeKey = CatalogTables.nodeKey(scope, instance.node());
         Node node = nodeOf(state, instance, nodeKey);
         OrderedTree<HealthCheck> byService = state.table(CatalogTables.CHECKS).rows(CatalogTables.CHECKS_BY_SERVICE_ID);
         List<HealthCheck> checks = new ArrayList<>(4);
@@ -46,8 +47,8 @@ final class Instances {
         return new CheckServiceNode(node, instance.service(), checks);
     }
 
-    static ServiceNode withNode(StateReader state, ServiceInstance instance) {
-        Node node = nodeOf(state, instance, CatalogTables.nodeKey(instance.node()));
+    static ServiceNode withNode(StateReader state, Scope scope, ServiceInstance instance) {
+        Node node = nodeOf(state, instance, CatalogTables.nodeKey(scope, instance.node()));
         NodeService service = instance.service();
         Weights weights = service.weights();
         return new ServiceNode(

@@ -3,29 +3,34 @@ package dev.praetor.state.catalog;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
-import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.tree.Cursor;
 import java.util.ArrayList;
 import java.util.List;
 
 /** All service instances with their nodes and the checks of both, by node and ID. */
-public record ListAllCheckServiceNodes() implements Query<List<CheckServiceNode>> {
+public record ListAllCheckServiceNodes(Scope scope) implements Query<List<CheckServiceNode>> {
+
+    /** Reads the local scope. */
+    public ListAllCheckServiceNodes() {
+        this(Scope.LOCAL);
+    }
 
     @Override
     public Indexed<List<CheckServiceNode>> run(StateSnapshot snapshot) {
         List<CheckServiceNode> joined = new ArrayList<>();
         Cursor<ServiceInstance> all =
-                snapshot.table(CatalogTables.SERVICES).rows().prefix(new KeyBuilder().build());
+                snapshot.table(CatalogTables.SERVICES).rows().prefix(scope.prefix());
         while (all.next()) {
-            joined.add(Instances.withChecks(snapshot, all.value()));
+            joined.add(Instances.withChecks(snapshot, scope, all.value()));
         }
-        return snapshot.indexed(WholeCatalog.index(snapshot), joined);
+        return snapshot.indexed(WholeCatalog.index(snapshot, scope), joined);
     }
 
     @Override
     public Interest interest() {
-        return WholeCatalog.INTEREST;
+        return WholeCatalog.interest(scope);
     }
 }

@@ -3,11 +3,12 @@ package dev.praetor.state.catalog;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.system.MarkKind;
 import dev.praetor.state.system.Marks;
+import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.Names;
+import dev.praetor.state.table.Scope;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,25 +17,31 @@ import java.util.List;
  *
  * @param connect whether to list the service's mesh endpoints instead
  */
-public record ListCheckServiceNodes(String service, boolean connect) implements Query<List<CheckServiceNode>> {
+public record ListCheckServiceNodes(Scope scope, String service, boolean connect)
+        implements Query<List<CheckServiceNode>> {
 
     public ListCheckServiceNodes {
         service = Names.lower(service);
     }
 
+    /** Reads the local scope. */
+    public ListCheckServiceNodes(String service, boolean connect) {
+        this(Scope.LOCAL, service, connect);
+    }
+
     @Override
     public Indexed<List<CheckServiceNode>> run(StateSnapshot snapshot) {
-        List<ServiceInstance> instances = Instances.of(snapshot, service, connect);
+        List<ServiceInstance> instances = Instances.of(snapshot, scope, service, connect);
         List<CheckServiceNode> joined = new ArrayList<>(instances.size());
         for (ServiceInstance instance : instances) {
-            joined.add(Instances.withChecks(snapshot, instance));
+            joined.add(Instances.withChecks(snapshot, scope, instance));
         }
         MarkKind kind = connect ? MarkKind.CONNECT_HEALTH : MarkKind.HEALTH;
-        return snapshot.indexed(Marks.index(snapshot, kind, service), joined);
+        return snapshot.indexed(Marks.index(snapshot, scope, kind, service), joined);
     }
 
     @Override
     public Interest interest() {
-        return new Interest.Service(service);
+        return new Interest.Service(scope, service);
     }
 }

@@ -3,18 +3,20 @@ package dev.praetor.state.catalog;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.system.MarkKind;
 import dev.praetor.state.system.Marks;
+import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Names;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.TableVersion;
 import java.util.List;
 import java.util.Map;
 
 /** Lists the checks with a status, or {@code any}, sorted by node and ID and filtered by node metadata. */
-public record ListChecksInState(String state, Map<String, String> nodeMeta) implements Query<List<HealthCheck>> {
+public record ListChecksInState(Scope scope, String state, Map<String, String> nodeMeta)
+        implements Query<List<HealthCheck>> {
 
     private static final String ANY = "any";
 
@@ -28,27 +30,33 @@ public record ListChecksInState(String state, Map<String, String> nodeMeta) impl
         this(state, Map.of());
     }
 
+    /** Reads the local scope. */
+    public ListChecksInState(String state, Map<String, String> nodeMeta) {
+        this(Scope.LOCAL, state, nodeMeta);
+    }
+
     @Override
     public Indexed<List<HealthCheck>> run(StateSnapshot snapshot) {
-        return ChecksOnNodes.filter(snapshot, onAllNodes(snapshot), nodeMeta);
+        return ChecksOnNodes.filter(snapshot, scope, onAllNodes(snapshot), nodeMeta);
     }
 
     private Indexed<List<HealthCheck>> onAllNodes(StateSnapshot snapshot) {
         TableVersion<HealthCheck> checks = snapshot.table(CatalogTables.CHECKS);
         if (state.equals(ANY)) {
             return snapshot.indexed(
-                    checks.lastChange(),
-                    checks.rows().prefix(new KeyBuilder().build()).toList());
+                    checks.lastChange(scope),
+                    checks.rows().prefix(scope.prefix()).toList());
         }
         List<HealthCheck> some = checks.rows(CatalogTables.CHECKS_BY_STATUS)
-                .prefix(new KeyBuilder().text(state).build())
+                .prefix(new KeyBuilder(scope).text(state).build())
                 .toList();
-        return snapshot.indexed(Marks.index(snapshot, MarkKind.STATUS, state), some);
+        return snapshot.indexed(Marks.index(snapshot, scope, MarkKind.STATUS, state), some);
     }
 
     @Override
     public Interest interest() {
-        String table = state.equals(ANY) ? CatalogTables.CHECKS.name() : MarkKind.statusTable(state);
-        return ChecksOnNodes.interest(new Interest.Table(table), nodeMeta);
+        Interest checks =
+                state.equals(ANY) ? CatalogTables.CHECKS.interest(scope) : MarkKind.STATUS.interest(scope, state);
+        return ChecksOnNodes.interest(scope, checks, nodeMeta);
     }
 }

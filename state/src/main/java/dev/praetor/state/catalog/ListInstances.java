@@ -4,42 +4,46 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
-import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.tree.Cursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** Lists all service instances with their nodes, sorted by node and ID and filtered by node metadata. */
-public record ListInstances(Map<String, String> nodeMeta) implements Query<List<ServiceNode>> {
+public record ListInstances(Scope scope, Map<String, String> nodeMeta) implements Query<List<ServiceNode>> {
 
     public ListInstances {
         nodeMeta = Map.copyOf(nodeMeta);
     }
 
+    /** Reads the local scope. */
+    public ListInstances(Map<String, String> nodeMeta) {
+        this(Scope.LOCAL, nodeMeta);
+    }
+
     @Override
     public Indexed<List<ServiceNode>> run(StateSnapshot snapshot) {
         List<ServiceNode> instances = new ArrayList<>();
-        Cursor<Node> nodes = snapshot.table(CatalogTables.NODES).rows().prefix(new KeyBuilder().build());
+        Cursor<Node> nodes = snapshot.table(CatalogTables.NODES).rows().prefix(scope.prefix());
         while (nodes.next()) {
             Node node = nodes.value();
             if (CatalogReads.matches(node.meta(), nodeMeta)) {
-                for (ServiceInstance instance : CatalogReads.services(snapshot, node.node())) {
-                    instances.add(Instances.withNode(snapshot, instance));
+                for (ServiceInstance instance : CatalogReads.services(snapshot, scope, node.node())) {
+                    instances.add(Instances.withNode(snapshot, scope, instance));
                 }
             }
         }
         long index = Math.max(
-                snapshot.table(CatalogTables.NODES).lastChange(),
-                snapshot.table(CatalogTables.SERVICES).lastChange());
+                snapshot.table(CatalogTables.NODES).lastChange(scope),
+                snapshot.table(CatalogTables.SERVICES).lastChange(scope));
         return snapshot.indexed(index, instances);
     }
 
     @Override
     public Interest interest() {
-        return new Interest.AnyOf(List.of(
-                new Interest.Table(CatalogTables.NODES.name()), new Interest.Table(CatalogTables.SERVICES.name())));
+        return new Interest.AnyOf(List.of(CatalogTables.NODES.interest(scope), CatalogTables.SERVICES.interest(scope)));
     }
 }

@@ -3,9 +3,9 @@ package dev.praetor.state.catalog;
 import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
-import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.TableVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,24 +14,23 @@ import java.util.List;
  * Lists the instances with a given service address, sorted by node and ID. Scans all instances, because reverse lookups
  * are too rare to justify an index.
  */
-public record ListInstancesAtAddress(String address) implements Query<List<ServiceNode>> {
+public record ListInstancesAtAddress(Scope scope, String address) implements Query<List<ServiceNode>> {
 
     @Override
     public Indexed<List<ServiceNode>> run(StateSnapshot snapshot) {
         TableVersion<ServiceInstance> services = snapshot.table(CatalogTables.SERVICES);
         List<ServiceNode> found = new ArrayList<>();
-        services.rows().prefix(new KeyBuilder().build()).toList().forEach(instance -> {
+        services.rows().prefix(scope.prefix()).toList().forEach(instance -> {
             if (instance.service().address().equals(address)) {
-                found.add(Instances.withNode(snapshot, instance));
+                found.add(Instances.withNode(snapshot, scope, instance));
             }
         });
-        long nodes = snapshot.table(CatalogTables.NODES).lastChange();
-        return snapshot.indexed(Math.max(services.lastChange(), nodes), found);
+        long nodes = snapshot.table(CatalogTables.NODES).lastChange(scope);
+        return snapshot.indexed(Math.max(services.lastChange(scope), nodes), found);
     }
 
     @Override
     public Interest interest() {
-        return new Interest.AnyOf(List.of(
-                new Interest.Table(CatalogTables.SERVICES.name()), new Interest.Table(CatalogTables.NODES.name())));
+        return new Interest.AnyOf(List.of(CatalogTables.SERVICES.interest(scope), CatalogTables.NODES.interest(scope)));
     }
 }

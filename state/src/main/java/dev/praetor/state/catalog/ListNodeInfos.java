@@ -4,27 +4,32 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeInfo;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
-import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.tree.Cursor;
 import java.util.ArrayList;
 import java.util.List;
 
 /** All nodes with their services and checks, by name; services and checks by ID. */
-public record ListNodeInfos() implements Query<List<NodeInfo>> {
+public record ListNodeInfos(Scope scope) implements Query<List<NodeInfo>> {
+
+    /** Reads the local scope. */
+    public ListNodeInfos() {
+        this(Scope.LOCAL);
+    }
 
     @Override
     public Indexed<List<NodeInfo>> run(StateSnapshot snapshot) {
         List<NodeInfo> nodes = new ArrayList<>();
-        Cursor<Node> all = snapshot.table(CatalogTables.NODES).rows().prefix(new KeyBuilder().build());
+        Cursor<Node> all = snapshot.table(CatalogTables.NODES).rows().prefix(scope.prefix());
         while (all.next()) {
-            nodes.add(of(snapshot, all.value()));
+            nodes.add(of(snapshot, scope, all.value()));
         }
-        return snapshot.indexed(WholeCatalog.index(snapshot), nodes);
+        return snapshot.indexed(WholeCatalog.index(snapshot, scope), nodes);
     }
 
-    static NodeInfo of(StateSnapshot snapshot, Node node) {
+    static NodeInfo of(StateSnapshot snapshot, Scope scope, Node node) {
         return new NodeInfo(
                 node.id(),
                 node.node(),
@@ -33,14 +38,14 @@ public record ListNodeInfos() implements Query<List<NodeInfo>> {
                 node.address(),
                 node.taggedAddresses(),
                 node.meta(),
-                CatalogReads.services(snapshot, node.node()).stream()
+                CatalogReads.services(snapshot, scope, node.node()).stream()
                         .map(ServiceInstance::service)
                         .toList(),
-                CatalogReads.checks(snapshot, node.node()));
+                CatalogReads.checks(snapshot, scope, node.node()));
     }
 
     @Override
     public Interest interest() {
-        return WholeCatalog.INTEREST;
+        return WholeCatalog.interest(scope);
     }
 }

@@ -5,8 +5,9 @@ import dev.praetor.model.catalog.NodeServiceList;
 import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record ListNodeServices(GetNodeServices node) implements Query<NodeServiceList> {
 
-    public ListNodeServices(String nodeNameOrId) {
-        this(new GetNodeServices(nodeNameOrId));
+    public ListNodeServices(Scope scope, String nodeNameOrId) {
+        this(new GetNodeServices(scope, nodeNameOrId));
     }
 
     @Override

@@ -3,11 +3,12 @@ package dev.praetor.state.catalog;
 import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.system.MarkKind;
 import dev.praetor.state.system.Marks;
+import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.Names;
+import dev.praetor.state.table.Scope;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,25 +17,30 @@ import java.util.List;
  *
  * @param connect whether to list the service's mesh endpoints instead
  */
-public record ListServiceInstances(String name, boolean connect) implements Query<List<ServiceNode>> {
+public record ListServiceInstances(Scope scope, String name, boolean connect) implements Query<List<ServiceNode>> {
 
     public ListServiceInstances {
         name = Names.lower(name);
     }
 
+    /** Reads the local scope. */
+    public ListServiceInstances(String name, boolean connect) {
+        this(Scope.LOCAL, name, connect);
+    }
+
     @Override
     public Indexed<List<ServiceNode>> run(StateSnapshot snapshot) {
-        List<ServiceInstance> instances = Instances.of(snapshot, name, connect);
+        List<ServiceInstance> instances = Instances.of(snapshot, scope, name, connect);
         List<ServiceNode> joined = new ArrayList<>(instances.size());
         for (ServiceInstance instance : instances) {
-            joined.add(Instances.withNode(snapshot, instance));
+            joined.add(Instances.withNode(snapshot, scope, instance));
         }
         MarkKind kind = connect ? MarkKind.CONNECT_INSTANCES : MarkKind.INSTANCES;
-        return snapshot.indexed(Marks.index(snapshot, kind, name), joined);
+        return snapshot.indexed(Marks.index(snapshot, scope, kind, name), joined);
     }
 
     @Override
     public Interest interest() {
-        return new Interest.Service(name);
+        return new Interest.Service(scope, name);
     }
 }

@@ -4,11 +4,11 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.system.MarkKind;
 import dev.praetor.state.system.Marks;
-import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.tree.Cursor;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,7 +25,7 @@ import java.util.TreeSet;
  * <p>As in Consul, the index increases with every instance change, even if names and tags stay the same. Spring Cloud
  * Consul and others rely on this to discover new instances.
  */
-public record ListServices(Map<String, String> nodeMeta) implements Query<Map<String, List<String>>> {
+public record ListServices(Scope scope, Map<String, String> nodeMeta) implements Query<Map<String, List<String>>> {
 
     /** Creates the query without a node filter. */
     public ListServices() {
@@ -36,34 +36,39 @@ public record ListServices(Map<String, String> nodeMeta) implements Query<Map<St
         nodeMeta = Map.copyOf(nodeMeta);
     }
 
+    /** Reads the local scope. */
+    public ListServices(Map<String, String> nodeMeta) {
+        this(Scope.LOCAL, nodeMeta);
+    }
+
     @Override
     public Indexed<Map<String, List<String>>> run(StateSnapshot snapshot) {
         if (!nodeMeta.isEmpty()) {
             long index = Math.max(
-                    snapshot.table(CatalogTables.NODES).lastChange(),
-                    snapshot.table(CatalogTables.SERVICES).lastChange());
+                    snapshot.table(CatalogTables.NODES).lastChange(scope),
+                    snapshot.table(CatalogTables.SERVICES).lastChange(scope));
             return snapshot.indexed(index, ofSomeNodes(snapshot));
         }
         Map<String, List<String>> services = new LinkedHashMap<>();
         Cursor<ServiceSummary> summaries =
-                snapshot.table(CatalogTables.SERVICE_NAMES).rows().prefix(new KeyBuilder().build());
+                snapshot.table(CatalogTables.SERVICE_NAMES).rows().prefix(scope.prefix());
         while (summaries.next()) {
             services.put(
                     summaries.value().name(),
                     List.copyOf(summaries.value().tags().keySet()));
         }
-        return snapshot.indexed(Marks.index(snapshot, MarkKind.SERVICE_NAMES, ""), services);
+        return snapshot.indexed(Marks.index(snapshot, scope, MarkKind.SERVICE_NAMES, ""), services);
     }
 
     private Map<String, List<String>> ofSomeNodes(StateSnapshot snapshot) {
         SortedMap<String, TreeSet<String>> tags = new TreeMap<>();
-        Cursor<Node> nodes = snapshot.table(CatalogTables.NODES).rows().prefix(new KeyBuilder().build());
+        Cursor<Node> nodes = snapshot.table(CatalogTables.NODES).rows().prefix(scope.prefix());
         while (nodes.next()) {
             if (!CatalogReads.matches(nodes.value().meta(), nodeMeta)) {
                 continue;
             }
             for (ServiceInstance instance :
-                    CatalogReads.services(snapshot, nodes.value().node())) {
+                    CatalogReads.services(snapshot, scope, nodes.value().node())) {
                 NodeService service = instance.service();
                 TreeSet<String> union = tags.computeIfAbsent(service.service(), name -> new TreeSet<>());
                 if (service.tags() != null) {
@@ -79,9 +84,8 @@ public record ListServices(Map<String, String> nodeMeta) implements Query<Map<St
     @Override
     public Interest interest() {
         if (nodeMeta.isEmpty()) {
-            return new Interest.Table(CatalogTables.SERVICE_NAMES.name());
+            return MarkKind.SERVICE_NAMES.interest(scope, "");
         }
-        return new Interest.AnyOf(List.of(
-                new Interest.Table(CatalogTables.NODES.name()), new Interest.Table(CatalogTables.SERVICES.name())));
+        return new Interest.AnyOf(List.of(CatalogTables.NODES.interest(scope), CatalogTables.SERVICES.interest(scope)));
     }
 }

@@ -4,6 +4,7 @@ import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.tree.Cursor;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class MeshGateways {
         Cursor<ServiceInstance> all = state.table(CatalogTables.SERVICES).rows().prefix(new KeyBuilder().build());
         while (all.next()) {
             if (all.value().service().kind().equals(KIND)) {
-                CheckServiceNode gateway = Instances.withChecks(state, all.value());
+                CheckServiceNode gateway = Instances.withChecks(state, Scope.LOCAL, all.value());
                 List<HealthCheck> checks = gateway.checks();
                 gateways.add(
                         checks != null && !checks.isEmpty()

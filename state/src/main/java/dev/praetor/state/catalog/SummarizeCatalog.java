@@ -6,9 +6,10 @@ import dev.praetor.model.catalog.HealthSummary;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.tree.Cursor;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,7 @@ public record SummarizeCatalog() implements Query<CatalogSummary> {
             count(checks, all.value().name()).add(all.value().status());
         }
         return snapshot.indexed(
-                WholeCatalog.index(snapshot),
+                WholeCatalog.index(snapshot, Scope.LOCAL),
                 new CatalogSummary(List.of(nodes(snapshot).summary("")), summaries(services), summaries(checks)));
     }
 
@@ -99,6 +100,6 @@ public record SummarizeCatalog() implements Query<CatalogSummary> {
 
     @Override
     public Interest interest() {
-        return WholeCatalog.INTEREST;
+        return WholeCatalog.interest(Scope.LOCAL);
     }
 }

@@ -2,25 +2,28 @@ package dev.praetor.state.catalog;
 
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import java.util.List;
 
 /** The interest and index shared by queries over the whole catalog. */
 final class WholeCatalog {
 
-    static final Interest INTEREST = new Interest.AnyOf(List.of(
-            new Interest.Table(CatalogTables.NODES.name()),
-            new Interest.Table(CatalogTables.SERVICES.name()),
-            new Interest.Table(CatalogTables.CHECKS.name())));
-
     private WholeCatalog() {}
 
+    static Interest interest(Scope scope) {
+        return new Interest.AnyOf(List.of(
+                CatalogTables.NODES.interest(scope),
+                CatalogTables.SERVICES.interest(scope),
+                CatalogTables.CHECKS.interest(scope)));
+    }
+
     /** The index of the last change of any node, service or check. */
-    static @Unsigned long index(StateSnapshot snapshot) {
+    static @Unsigned long index(StateSnapshot snapshot, Scope scope) {
         return Math.max(
-                snapshot.table(CatalogTables.NODES).lastChange(),
+                snapshot.table(CatalogTables.NODES).lastChange(scope),
                 Math.max(
-                        snapshot.table(CatalogTables.SERVICES).lastChange(),
-                        snapshot.table(CatalogTables.CHECKS).lastChange()));
+                        snapshot.table(CatalogTables.SERVICES).lastChange(scope),
+                        snapshot.table(CatalogTables.CHECKS).lastChange(scope)));
     }
 }

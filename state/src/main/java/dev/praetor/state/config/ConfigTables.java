@@ -3,29 +3,42 @@ package dev.praetor.state.config;
 import dev.praetor.model.config.ConfigEntrySnapshotFormat;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.feature.Feature;
+import dev.praetor.state.table.Change;
+import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.RowCodec;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.Table;
+import java.util.function.Consumer;
 
 /** The config entry table, keyed by kind and case-insensitive name. */
 public final class ConfigTables {
 
-    public static final Table<ConfigEntry> ENTRIES = new Table<>(
-            21,
-            "config-entries",
-            Feature.BASELINE,
-            RowCodec.of(ConfigEntrySnapshotFormat::write, ConfigEntrySnapshotFormat::read),
-            entry -> key(entry.kind(), entry.name()),
-            entry -> entry.raftIndex().modifyIndex());
+    public static final Table<ConfigEntry> ENTRIES = new Table<ConfigEntry>(
+                    21,
+                    "config-entries",
+                    Feature.BASELINE,
+                    RowCodec.of(ConfigEntrySnapshotFormat::write, ConfigEntrySnapshotFormat::read),
+                    entry -> key(Scope.LOCAL, entry.kind(), entry.name()),
+                    entry -> entry.raftIndex().modifyIndex())
+            .touching(ConfigTables::interests);
 
     private ConfigTables() {}
 
-    static byte[] key(String kind, String name) {
-        return new KeyBuilder().text(kind).name(name).build();
+    static byte[] key(Scope scope, String kind, String name) {
+        return new KeyBuilder(scope).text(kind).name(name).build();
     }
 
     /** Returns the key prefix of a kind, or of all kinds if it is empty. */
-    static byte[] kind(String kind) {
-        return kind.isEmpty() ? new byte[0] : new KeyBuilder().text(kind).build();
+    static byte[] kind(Scope scope, String kind) {
+        return kind.isEmpty()
+                ? scope.prefix()
+                : new KeyBuilder(scope).text(kind).build();
+    }
+
+    private static void interests(Change<ConfigEntry> change, Consumer<Interest> visitor) {
+        ConfigEntry entry = change.row();
+        visitor.accept(new Interest.EntryKind(Scope.LOCAL, entry.kind()));
+        visitor.accept(new Interest.Entry(Scope.LOCAL, entry.kind(), entry.name()));
     }
 }

@@ -3,6 +3,7 @@ package dev.praetor.state.config;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ProxyConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ final class Entries {
 
     /** An entry; {@code null} when there is none of that type and name. */
     <E extends ConfigEntry> @Nullable E get(Class<E> type, String kind, String name) {
-        ConfigEntry entry = state.table(ConfigTables.ENTRIES).rows().get(ConfigTables.key(kind, name));
+        ConfigEntry entry = state.table(ConfigTables.ENTRIES).rows().get(ConfigTables.key(Scope.LOCAL, kind, name));
         if (isChanged(kind, name)) {
             entry = removed ? null : changed;
         }
@@ -40,7 +41,7 @@ final class Entries {
         List<E> all = new ArrayList<>();
         for (ConfigEntry entry : state.table(ConfigTables.ENTRIES)
                 .rows()
-                .prefix(ConfigTables.kind(kind))
+                .prefix(ConfigTables.kind(Scope.LOCAL, kind))
                 .toList()) {
             if (type.isInstance(entry) && !isChanged(kind, entry.name())) {
                 all.add(type.cast(entry));

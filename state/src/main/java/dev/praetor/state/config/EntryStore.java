@@ -5,6 +5,7 @@ import dev.praetor.model.config.entry.ControlledEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.command.CommandRejectedException;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +52,7 @@ public final class EntryStore {
             return;
         }
         EntryChecks.requireUnused(transaction, present);
-        transaction.remove(ConfigTables.ENTRIES, ConfigTables.key(entry.kind(), entry.name()));
+        transaction.remove(ConfigTables.ENTRIES, ConfigTables.key(Scope.LOCAL, entry.kind(), entry.name()));
     }
 
     /** Returns whether the stored modify index equals {@code index}. A missing entry has index 0. */
@@ -61,6 +62,9 @@ public final class EntryStore {
     }
 
     private @Nullable ConfigEntry present(ConfigEntry entry) {
-        return transaction.table(ConfigTables.ENTRIES).rows().get(ConfigTables.key(entry.kind(), entry.name()));
+        return transaction
+                .table(ConfigTables.ENTRIES)
+                .rows()
+                .get(ConfigTables.key(Scope.LOCAL, entry.kind(), entry.name()));
     }
 }

@@ -5,6 +5,8 @@ import dev.praetor.model.config.intention.SourceIntention;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionQueryExact;
 import dev.praetor.model.intention.Intentions;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,13 +21,20 @@ import org.jspecify.annotations.Nullable;
 /** Looks up intentions in their config entries, of which there is one per destination (semantics.md row 12.6). */
 public final class FindIntentions {
 
+    static final Interest ALL_ENTRIES = new Interest.EntryKind(Scope.LOCAL, ServiceIntentionsConfigEntry.KIND);
+
     private FindIntentions() {}
+
+    /** Returns the interest in the entry of one destination. */
+    static Interest interest(String destination) {
+        return new Interest.Entry(Scope.LOCAL, ServiceIntentionsConfigEntry.KIND, destination);
+    }
 
     /** The entry of a service, whose name is compared without regard to case. */
     public static @Nullable ServiceIntentionsConfigEntry entry(StateReader state, String destination) {
         return state.table(ConfigTables.ENTRIES)
                                 .rows()
-                                .get(ConfigTables.key(ServiceIntentionsConfigEntry.KIND, destination))
+                                .get(ConfigTables.key(Scope.LOCAL, ServiceIntentionsConfigEntry.KIND, destination))
                         instanceof ServiceIntentionsConfigEntry entry
                 ? entry
                 : null;
@@ -106,7 +115,7 @@ public final class FindIntentions {
         return state
                 .table(ConfigTables.ENTRIES)
                 .rows()
-                .prefix(ConfigTables.kind(ServiceIntentionsConfigEntry.KIND))
+                .prefix(ConfigTables.kind(Scope.LOCAL, ServiceIntentionsConfigEntry.KIND))
                 .toList()
                 .stream()
                 .map(ServiceIntentionsConfigEntry.class::cast);

@@ -4,8 +4,7 @@ import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionQueryExact;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
-import dev.praetor.state.interest.Query;
+import dev.praetor.state.table.Interest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,17 +13,17 @@ import org.jspecify.annotations.Nullable;
  * @param id empty to look up by names
  * @param names the source and destination; {@code null} to look up by ID
  */
-public record GetIntention(String id, @Nullable IntentionQueryExact names) implements Query<@Nullable Intention> {
+public record GetIntention(String id, @Nullable IntentionQueryExact names) implements EntryQuery<@Nullable Intention> {
 
     @Override
     public Indexed<@Nullable Intention> run(StateSnapshot snapshot) {
         Intention found = names == null ? FindIntentions.byId(snapshot, id) : FindIntentions.between(snapshot, names);
-        long index = snapshot.table(ConfigTables.ENTRIES).lastChange();
+        long index = sharedIndex(snapshot);
         return found == null ? snapshot.absent(index) : snapshot.indexed(index, found);
     }
 
     @Override
     public Interest interest() {
-        return new Interest.Table(ConfigTables.ENTRIES.name());
+        return names == null ? FindIntentions.ALL_ENTRIES : FindIntentions.interest(names.destinationName());
     }
 }

@@ -3,8 +3,8 @@ package dev.praetor.state.config;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
-import dev.praetor.state.interest.Query;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.TableVersion;
 import java.util.List;
 
@@ -13,18 +13,23 @@ import java.util.List;
  *
  * @param kind empty for all kinds
  */
-public record ListConfigEntries(String kind) implements Query<List<ConfigEntry>> {
+public record ListConfigEntries(Scope scope, String kind) implements EntryQuery<List<ConfigEntry>> {
+
+    /** Reads the local scope. */
+    public ListConfigEntries(String kind) {
+        this(Scope.LOCAL, kind);
+    }
 
     @Override
     public Indexed<List<ConfigEntry>> run(StateSnapshot snapshot) {
         TableVersion<ConfigEntry> entries = snapshot.table(ConfigTables.ENTRIES);
         return snapshot.indexed(
-                entries.lastChange(),
-                entries.rows().prefix(ConfigTables.kind(kind)).toList());
+                sharedIndex(snapshot),
+                entries.rows().prefix(ConfigTables.kind(scope, kind)).toList());
     }
 
     @Override
     public Interest interest() {
-        return new Interest.Table(ConfigTables.ENTRIES.name());
+        return kind.isEmpty() ? ConfigTables.ENTRIES.interest(scope) : new Interest.EntryKind(scope, kind);
     }
 }

@@ -7,8 +7,7 @@ import dev.praetor.model.intention.MatchLimits;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
-import dev.praetor.state.interest.Query;
+import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.Names;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,7 +22,7 @@ import java.util.Set;
  *
  * @param bySource whether the services are sources; otherwise they are destinations
  */
-public record MatchIntentions(boolean bySource, List<String> services) implements Query<MatchIntentions.Matches> {
+public record MatchIntentions(boolean bySource, List<String> services) implements EntryQuery<MatchIntentions.Matches> {
 
     /**
      * The result.
@@ -34,7 +33,7 @@ public record MatchIntentions(boolean bySource, List<String> services) implement
 
     @Override
     public Indexed<Matches> run(StateSnapshot snapshot) {
-        return snapshot.indexed(snapshot.table(ConfigTables.ENTRIES).lastChange(), matches(snapshot));
+        return snapshot.indexed(sharedIndex(snapshot), matches(snapshot));
     }
 
     private Matches matches(StateSnapshot snapshot) {
@@ -84,6 +83,9 @@ public record MatchIntentions(boolean bySource, List<String> services) implement
 
     @Override
     public Interest interest() {
-        return new Interest.Table(ConfigTables.ENTRIES.name());
+        return bySource
+                ? FindIntentions.ALL_ENTRIES
+                : new Interest.AnyOf(
+                        groupNames().stream().map(FindIntentions::interest).toList());
     }
 }

@@ -3,9 +3,10 @@ package dev.praetor.state.coordinate;
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.TableVersion;
 import java.util.List;
 
@@ -22,6 +23,6 @@ public record ListCoordinates() implements Query<List<Coordinate>> {
 
     @Override
     public Interest interest() {
-        return new Interest.Table(CoordinateTables.COORDINATES.name());
+        return CoordinateTables.COORDINATES.interest(Scope.LOCAL);
     }
 }

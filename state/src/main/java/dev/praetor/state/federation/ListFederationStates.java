@@ -3,8 +3,9 @@ package dev.praetor.state.federation;
 import dev.praetor.model.federation.FederationState;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.TableVersion;
 import java.util.List;
 
@@ -20,6 +21,6 @@ public record ListFederationStates() implements Query<List<FederationState>> {
 
     @Override
     public Interest interest() {
-        return new Interest.Table(FederationTables.STATES.name());
+        return FederationTables.STATES.interest(Scope.LOCAL);
     }
 }

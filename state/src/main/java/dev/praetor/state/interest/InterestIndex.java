@@ -1,15 +1,17 @@
 package dev.praetor.state.interest;
 
-import dev.praetor.base.Bytes;
 import dev.praetor.state.ChangeSet;
+import dev.praetor.state.table.Change;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.tree.ArtEditor;
 import dev.praetor.state.tree.ArtTree;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Indexes subscriptions by interest. The cost of matching a change set depends on the rows touched and the
@@ -21,7 +23,7 @@ import java.util.Set;
 public final class InterestIndex<S> {
 
     private final Map<Interest, Set<S>> exact = new HashMap<>();
-    private final ArtEditor<Set<S>> prefixes = ArtTree.<Set<S>>empty().edit();
+    private final Map<Scope, ArtEditor<Set<S>>> prefixesByScope = new HashMap<>();
 
     /** Registers a subscription. Idempotent. */
     public synchronized void add(Interest interest, S subscription) {
@@ -32,6 +34,8 @@ public final class InterestIndex<S> {
                 }
             }
             case Interest.Prefix prefix -> {
+                ArtEditor<Set<S>> prefixes = prefixesByScope.computeIfAbsent(
+                        prefix.scope(), _ -> ArtTree.<Set<S>>empty().edit());
                 Set<S> present = prefixes.get(prefix.prefix().array());
                 if (present == null) {
                     present = new HashSet<>();
@@ -51,7 +55,7 @@ public final class InterestIndex<S> {
                     remove(part, subscription);
                 }
             }
-            case Interest.Prefix prefix -> removePrefix(prefix.prefix(), subscription);
+            case Interest.Prefix prefix -> removePrefix(prefix, subscription);
             default -> {
                 Set<S> present = exact.get(interest);
                 if (present != null && present.remove(subscription) && present.isEmpty()) {
@@ -61,37 +65,59 @@ public final class InterestIndex<S> {
         }
     }
 
-    private void removePrefix(Bytes prefix, S subscription) {
-        Set<S> present = prefixes.get(prefix.array());
+    private void removePrefix(Interest.Prefix interest, S subscription) {
+        ArtEditor<Set<S>> prefixes = prefixesByScope.get(interest.scope());
+        if (prefixes == null) {
+            return;
+        }
+        Set<S> present = prefixes.get(interest.prefix().array());
         if (present != null && present.remove(subscription) && present.isEmpty()) {
-            prefixes.remove(prefix.array());
+            prefixes.remove(interest.prefix().array());
+            if (prefixes.size() == 0) {
+                prefixesByScope.remove(interest.scope());
+            }
         }
     }
 
-    /** The subscriptions that a change set touches, each once. */
+    /** Atomically moves a subscription from one interest to another, which may overlap with it. */
+    public synchronized void replace(Interest before, Interest after, S subscription) {
+        remove(before, subscription);
+        add(after, subscription);
+    }
+
+    /** Returns the subscriptions that a change set touches, each once. */
     public synchronized Set<S> touchedBy(ChangeSet changes) {
         Set<S> touched = new LinkedHashSet<>();
-        if (exact.isEmpty() && prefixes.size() == 0) {
+        if (exact.isEmpty() && prefixesByScope.isEmpty()) {
             return touched;
         }
-        Touched.forEach(changes, interest -> {
-            Set<S> subscriptions = exact.get(interest);
-            if (subscriptions != null) {
-                touched.addAll(subscriptions);
-            }
-            if (interest instanceof Interest.Key key) {
+        Consumer<Interest> collector = interest -> collect(interest, touched);
+        for (Change<?> change : changes.changes()) {
+            change.forEachInterest(collector);
+        }
+        return touched;
+    }
+
+    private void collect(Interest interest, Set<S> touched) {
+        Set<S> subscriptions = exact.get(interest);
+        if (subscriptions != null) {
+            touched.addAll(subscriptions);
+        }
+        if (interest instanceof Interest.Key key) {
+            ArtEditor<Set<S>> prefixes = prefixesByScope.get(key.scope());
+            if (prefixes != null) {
                 prefixes.forEachPrefixOf(key.key().array(), touched::addAll);
             }
-        });
-        return touched;
+        }
     }
 
     /** Returns all subscriptions, for evaluation after the whole state is replaced. */
     public synchronized Set<S> all() {
         Set<S> all = new LinkedHashSet<>();
         exact.values().forEach(all::addAll);
-        List<Set<S>> byPrefix = prefixes.prefix(new byte[0]).toList();
-        byPrefix.forEach(all::addAll);
+        for (ArtEditor<Set<S>> prefixes : prefixesByScope.values()) {
+            prefixes.prefix(new byte[0]).toList().forEach(all::addAll);
+        }
         return all;
     }
 }

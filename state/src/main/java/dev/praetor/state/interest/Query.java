@@ -1,7 +1,10 @@
 package dev.praetor.state.interest;
 
+import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.table.Interest;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A read of the state, as a pure function. Implementations are records of the query's parameters. Equal queries share
@@ -12,6 +15,24 @@ public interface Query<T> {
     /** Evaluates on any thread; the value is immutable and is shared between callers. */
     Indexed<T> run(StateSnapshot snapshot);
 
-    /** Returns the rows that the result depends on, which are the same for every snapshot. */
+    /** Returns the rows that the result depends on. See {@link #interestOf} if they depend on the state. */
     Interest interest();
+
+    /**
+     * Returns the rows that a particular result depends on, for a query that knows them only after it has run. They replace
+     * {@link #interest} until the next evaluation, so they must cover every change that could alter this result.
+     *
+     * @return null if the query's interest never changes
+     */
+    default @Nullable Interest interestOf(T result) {
+        return null;
+    }
+
+    /**
+     * Returns an index that the result shares with rows outside its interest, such as that of the whole table, or 0 if there
+     * is none. When it increases, new reads report it, but parked queries stay parked and nothing is evaluated for them.
+     */
+    default @Unsigned long sharedIndex(StateSnapshot snapshot) {
+        return 0;
+    }
 }

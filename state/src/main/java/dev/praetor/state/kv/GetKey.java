@@ -4,24 +4,30 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import org.jspecify.annotations.Nullable;
 
 /** The row of one key, null when there is none. */
-public record GetKey(Bytes key) implements Query<@Nullable DirEntry> {
+public record GetKey(Scope scope, Bytes key) implements Query<@Nullable DirEntry> {
+
+    /** Reads the local scope. */
+    public GetKey(Bytes key) {
+        this(Scope.LOCAL, key);
+    }
 
     @Override
     public Indexed<@Nullable DirEntry> run(StateSnapshot snapshot) {
-        DirEntry entry = KeyReads.get(snapshot, key);
+        DirEntry entry = KeyReads.get(snapshot, scope, key);
         if (entry == null) {
-            return snapshot.absent(KeyIndexes.absent(snapshot, key));
+            return snapshot.absent(KeyIndexes.absent(snapshot, scope, key));
         }
         return snapshot.indexed(entry.raftIndex().modifyIndex(), entry);
     }
 
     @Override
     public Interest interest() {
-        return new Interest.Key(key);
+        return new Interest.Key(scope, key);
     }
 }

@@ -3,6 +3,7 @@ package dev.praetor.state.kv;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.system.Counters;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 
 /** Computes the indexes of KV results (semantics.md row 2.10). */
@@ -11,8 +12,8 @@ final class KeyIndexes {
     private KeyIndexes() {}
 
     /** Returns the index for a missing key. */
-    static @Unsigned long absent(StateReader state, Bytes key) {
-        Tombstone tombstone = state.table(KeyTables.TOMBSTONES).rows().get(KeyTables.SCOPE, key.array());
+    static @Unsigned long absent(StateReader state, Scope scope, Bytes key) {
+        Tombstone tombstone = state.table(KeyTables.TOMBSTONES).rows().get(scope.prefix(), key.array());
         return tombstone == null ? Counters.keysFloor(state) : tombstone.index();
     }
 
@@ -24,7 +25,7 @@ final class KeyIndexes {
     }
 
     /** Returns the index for a list. An empty list uses the watched prefix, so that blocking resumes from there. */
-    static @Unsigned long list(StateReader state, Bytes prefix, Bytes watched, boolean empty) {
-        return below(state, KeyTables.rowKey(empty ? watched : prefix));
+    static @Unsigned long list(StateReader state, Scope scope, Bytes prefix, Bytes watched, boolean empty) {
+        return below(state, KeyTables.rowKey(scope, empty ? watched : prefix));
     }
 }

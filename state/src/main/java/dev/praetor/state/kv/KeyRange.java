@@ -3,6 +3,7 @@ package dev.praetor.state.kv;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.rule.AllowedNames;
 import dev.praetor.model.kv.DirEntry;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.TableEditor;
 import dev.praetor.state.table.TableReader;
@@ -26,7 +27,7 @@ public final class KeyRange {
     public static KeyRange of(StateReader state, Bytes prefix) {
         TableReader<DirEntry> table = state.table(KeyTables.KEYS);
         TableReader<DirEntry> frozen = table instanceof TableEditor<DirEntry> editor ? editor.freeze() : table;
-        return new KeyRange(frozen.rows(), KeyTables.rowKey(prefix));
+        return new KeyRange(frozen.rows(), KeyTables.rowKey(Scope.LOCAL, prefix));
     }
 
     /** Visits every key in order. */
@@ -55,7 +56,7 @@ public final class KeyRange {
                 visitor.accept(cursor.value());
             } else {
                 hidden = true;
-                cursor.seek(KeyTables.rowKey(Bytes.wrap(next)));
+                cursor.seek(KeyTables.rowKey(Scope.LOCAL, Bytes.wrap(next)));
             }
         }
         return hidden;

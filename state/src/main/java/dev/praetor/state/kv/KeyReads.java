@@ -2,6 +2,7 @@ package dev.praetor.state.kv;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntry;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +13,18 @@ public final class KeyReads {
     private KeyReads() {}
 
     public static @Nullable DirEntry get(StateReader state, Bytes key) {
-        return state.table(KeyTables.KEYS).rows().get(KeyTables.SCOPE, key.array());
+        return get(state, Scope.LOCAL, key);
+    }
+
+    public static @Nullable DirEntry get(StateReader state, Scope scope, Bytes key) {
+        return state.table(KeyTables.KEYS).rows().get(scope.prefix(), key.array());
     }
 
     /** The rows of all keys that begin with a prefix, in order. */
-    public static List<DirEntry> list(StateReader state, Bytes prefix) {
+    public static List<DirEntry> list(StateReader state, Scope scope, Bytes prefix) {
         return state.table(KeyTables.KEYS)
                 .rows()
-                .prefix(KeyTables.rowKey(prefix))
+                .prefix(KeyTables.rowKey(scope, prefix))
                 .toList();
     }
 
@@ -29,8 +34,8 @@ public final class KeyReads {
      * Spring Cloud polls its prefixes in turn on one thread, including missing ones for unused profiles.
      */
     public static Bytes watched(StateReader state, Bytes prefix) {
-        byte[] row = KeyTables.rowKey(prefix);
-        int held = state.table(KeyTables.KEYS).rows().shared(row) - KeyTables.SCOPE.length;
+        byte[] row = KeyTables.rowKey(Scope.LOCAL, prefix);
+        int held = state.table(KeyTables.KEYS).rows().shared(row) - (row.length - prefix.length());
         if (held >= prefix.length()) {
             return prefix;
         }

@@ -6,6 +6,7 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.session.SessionTables;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.Transaction;
 import dev.praetor.state.tree.Cursor;
 import java.util.ArrayList;
@@ -118,7 +119,7 @@ public final class KeyStore {
 
     /** Deletes a key; nothing happens when it does not exist. */
     public void delete(Bytes key) {
-        if (transaction.remove(KeyTables.KEYS, KeyTables.rowKey(key)) != null) {
+        if (transaction.remove(KeyTables.KEYS, KeyTables.rowKey(Scope.LOCAL, key)) != null) {
             transaction.put(KeyTables.TOMBSTONES, new Tombstone(key, transaction.index()));
         }
     }
@@ -139,7 +140,8 @@ public final class KeyStore {
     /** Deletes all keys that begin with a prefix. */
     public void deleteTree(Bytes prefix) {
         List<Bytes> keys = new ArrayList<>();
-        Cursor<DirEntry> cursor = transaction.table(KeyTables.KEYS).rows().prefix(KeyTables.rowKey(prefix));
+        Cursor<DirEntry> cursor =
+                transaction.table(KeyTables.KEYS).rows().prefix(KeyTables.rowKey(Scope.LOCAL, prefix));
         while (cursor.next()) {
             keys.add(cursor.value().key());
         }

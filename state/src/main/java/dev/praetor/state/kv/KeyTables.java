@@ -5,6 +5,7 @@ import dev.praetor.model.feature.Feature;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryCodec;
 import dev.praetor.state.table.Index;
+import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.Scope;
@@ -14,15 +15,15 @@ import java.util.Arrays;
 /** The tables of the key/value store. */
 public final class KeyTables {
 
-    static final byte[] SCOPE = Scope.LOCAL.prefix();
-
-    public static final Table<DirEntry> KEYS = new Table<>(
-            0,
-            "kvs",
-            Feature.BASELINE,
-            RowCodec.of(DirEntryCodec.INSTANCE),
-            entry -> rowKey(entry.key()),
-            entry -> entry.raftIndex().modifyIndex());
+    public static final Table<DirEntry> KEYS = new Table<DirEntry>(
+                    0,
+                    "kvs",
+                    Feature.BASELINE,
+                    RowCodec.of(DirEntryCodec.INSTANCE),
+                    entry -> rowKey(Scope.LOCAL, entry.key()),
+                    entry -> entry.raftIndex().modifyIndex())
+            .touching((change, visitor) ->
+                    visitor.accept(new Interest.Key(Scope.LOCAL, change.row().key())));
 
     /** The keys that a session holds. */
     public static final Index<DirEntry> KEYS_BY_SESSION = KEYS.index(entry -> entry.session()
@@ -31,7 +32,12 @@ public final class KeyTables {
             : new KeyBuilder().text(entry.session()).raw(entry.key().array()).build());
 
     public static final Table<Tombstone> TOMBSTONES = new Table<>(
-            1, "tombstones", Feature.BASELINE, Tombstone.FORM, tombstone -> rowKey(tombstone.key()), Tombstone::index);
+            1,
+            "tombstones",
+            Feature.BASELINE,
+            Tombstone.FORM,
+            tombstone -> rowKey(Scope.LOCAL, tombstone.key()),
+            Tombstone::index);
 
     /** Tombstones in the order of their indexes. */
     public static final Index<Tombstone> TOMBSTONES_BY_INDEX = TOMBSTONES.index(tombstone -> new KeyBuilder()
@@ -42,9 +48,10 @@ public final class KeyTables {
     private KeyTables() {}
 
     /** Returns the row key for a key, which is also the row prefix for keys under it. */
-    static byte[] rowKey(Bytes key) {
-        byte[] row = Arrays.copyOf(SCOPE, SCOPE.length + key.length());
-        System.arraycopy(key.array(), 0, row, SCOPE.length, key.length());
+    static byte[] rowKey(Scope scope, Bytes key) {
+        byte[] prefix = scope.prefix();
+        byte[] row = Arrays.copyOf(prefix, prefix.length + key.length());
+        System.arraycopy(key.array(), 0, row, prefix.length, key.length());
         return row;
     }
 }

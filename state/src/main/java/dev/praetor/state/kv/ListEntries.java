@@ -4,8 +4,9 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 import java.util.List;
 
@@ -14,11 +15,16 @@ import java.util.List;
  *
  * @param watched the prefix or a parent of it; see {@link KeyReads#watched}
  */
-public record ListEntries(Bytes prefix, Bytes watched) implements Query<List<DirEntry>> {
+public record ListEntries(Scope scope, Bytes prefix, Bytes watched) implements Query<List<DirEntry>> {
 
     /** Watches only the prefix itself, even if it is empty. */
     public ListEntries(Bytes prefix) {
         this(prefix, prefix);
+    }
+
+    /** Reads the local scope. */
+    public ListEntries(Bytes prefix, Bytes watched) {
+        this(Scope.LOCAL, prefix, watched);
     }
 
     /** Chooses the watched prefix from the current state. */
@@ -28,12 +34,12 @@ public record ListEntries(Bytes prefix, Bytes watched) implements Query<List<Dir
 
     @Override
     public Indexed<List<DirEntry>> run(StateSnapshot snapshot) {
-        List<DirEntry> entries = KeyReads.list(snapshot, prefix);
-        return snapshot.indexed(KeyIndexes.list(snapshot, prefix, watched, entries.isEmpty()), entries);
+        List<DirEntry> entries = KeyReads.list(snapshot, scope, prefix);
+        return snapshot.indexed(KeyIndexes.list(snapshot, scope, prefix, watched, entries.isEmpty()), entries);
     }
 
     @Override
     public Interest interest() {
-        return new Interest.Prefix(watched);
+        return new Interest.Prefix(scope, watched);
     }
 }

@@ -4,9 +4,10 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.tree.Cursor;
 import java.util.ArrayList;
@@ -18,11 +19,16 @@ import java.util.List;
  *
  * @param watched the prefix or a parent of it; see {@link KeyReads#watched}
  */
-public record ListKeyNames(Bytes prefix, Bytes separator, Bytes watched) implements Query<List<Bytes>> {
+public record ListKeyNames(Scope scope, Bytes prefix, Bytes separator, Bytes watched) implements Query<List<Bytes>> {
 
     /** Watches only the prefix itself, even if it is empty. */
     public ListKeyNames(Bytes prefix, Bytes separator) {
         this(prefix, separator, prefix);
+    }
+
+    /** Reads the local scope. */
+    public ListKeyNames(Bytes prefix, Bytes separator, Bytes watched) {
+        this(Scope.LOCAL, prefix, separator, watched);
     }
 
     /** Chooses the watched prefix from the current state. */
@@ -32,7 +38,7 @@ public record ListKeyNames(Bytes prefix, Bytes separator, Bytes watched) impleme
 
     @Override
     public Indexed<List<Bytes>> run(StateSnapshot snapshot) {
-        byte[] rows = KeyTables.rowKey(prefix);
+        byte[] rows = KeyTables.rowKey(scope, prefix);
         List<Bytes> names = new ArrayList<>();
         ByteSearch separators = new ByteSearch(separator);
         Cursor<DirEntry> cursor = snapshot.table(KeyTables.KEYS).rows().prefix(rows);
@@ -49,7 +55,7 @@ public record ListKeyNames(Bytes prefix, Bytes separator, Bytes watched) impleme
                 more = skipGroup(cursor, group);
             }
         }
-        return snapshot.indexed(KeyIndexes.list(snapshot, prefix, watched, names.isEmpty()), names);
+        return snapshot.indexed(KeyIndexes.list(snapshot, scope, prefix, watched, names.isEmpty()), names);
     }
 
     /** Groups the keys of the given entries in the same way, for callers whose ACLs hide some keys. */
@@ -67,19 +73,19 @@ public record ListKeyNames(Bytes prefix, Bytes separator, Bytes watched) impleme
     }
 
     /** Advances from the first key of a group to the first key after it, which may be outside the prefix. */
-    private static boolean skipGroup(Cursor<DirEntry> cursor, Bytes group) {
+    private boolean skipGroup(Cursor<DirEntry> cursor, Bytes group) {
         if (!cursor.next()) {
             return false;
         }
         if (!cursor.value().key().startsWith(group)) {
             return true;
         }
-        cursor.seek(KeyBuilder.successor(KeyTables.rowKey(group)));
+        cursor.seek(KeyBuilder.successor(KeyTables.rowKey(scope, group)));
         return cursor.next();
     }
 
     @Override
     public Interest interest() {
-        return new Interest.Prefix(watched);
+        return new Interest.Prefix(scope, watched);
     }
 }

@@ -7,6 +7,7 @@ import dev.praetor.state.system.Counters;
 import dev.praetor.state.system.Extinction;
 import dev.praetor.state.system.SystemTables;
 import dev.praetor.state.table.Change;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Transaction;
 import dev.praetor.state.tree.Cursor;
@@ -24,12 +25,12 @@ public final class Tombstones {
         Cursor<Tombstone> cursor = transaction
                 .table(KeyTables.TOMBSTONES)
                 .rows(KeyTables.TOMBSTONES_BY_INDEX)
-                .prefix(KeyTables.SCOPE);
+                .prefix(Scope.LOCAL.prefix());
         while (cursor.next() && Long.compareUnsigned(cursor.value().index(), upTo) <= 0) {
             old.add(cursor.value());
         }
         for (Tombstone tombstone : old) {
-            transaction.remove(KeyTables.TOMBSTONES, KeyTables.rowKey(tombstone.key()));
+            transaction.remove(KeyTables.TOMBSTONES, KeyTables.rowKey(Scope.LOCAL, tombstone.key()));
         }
         if (!old.isEmpty()) {
             Counters.raise(transaction, Counter.KEYS_FLOOR, upTo);

@@ -38,7 +38,9 @@ final class CatalogIndexRows implements IndexRows {
         Cursor<Node> nodes = state.table(CatalogTables.NODES).rows().prefix(Scope.LOCAL.prefix());
         while (nodes.next()) {
             String name = nodes.value().node();
-            rows.accept(LOCAL_PREFIX + NODE + name, Marks.index(state, MarkKind.NODE_SERVICES, Names.lower(name)));
+            rows.accept(
+                    LOCAL_PREFIX + NODE + name,
+                    Marks.index(state, Scope.LOCAL, MarkKind.NODE_SERVICES, Names.lower(name)));
         }
         Cursor<ServiceInstance> instances =
                 state.table(CatalogTables.SERVICES).rows().prefix(Scope.LOCAL.prefix());
@@ -49,7 +51,7 @@ final class CatalogIndexRows implements IndexRows {
 
     private static void writeService(StateReader state, NodeService service, ObjLongConsumer<String> rows) {
         String kind = service.kind().isEmpty() ? "typical" : service.kind();
-        @Unsigned long index = Marks.index(state, MarkKind.HEALTH, Names.lower(service.service()));
+        @Unsigned long index = Marks.index(state, Scope.LOCAL, MarkKind.HEALTH, Names.lower(service.service()));
         rows.accept(LOCAL_PREFIX + SERVICE + service.service(), index);
         rows.accept(LOCAL_PREFIX + SERVICE_KIND + kind, index);
         rows.accept(SERVICE_KIND + kind, index);

@@ -12,6 +12,7 @@ import dev.praetor.state.system.MarkKind;
 import dev.praetor.state.system.SystemTables;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Names;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Transaction;
 import dev.praetor.state.tree.Cursor;
@@ -26,7 +27,7 @@ final class MarkStore {
 
     /** Raises a mark to the current command's index. Call this after writing the subject's rows. */
     static void raise(Transaction transaction, MarkKind kind, String name) {
-        Mark present = transaction.table(SystemTables.MARKS).rows().get(SystemTables.markKey(kind, name));
+        Mark present = transaction.table(SystemTables.MARKS).rows().get(SystemTables.markKey(Scope.LOCAL, kind, name));
         if (present != null && present.index() == transaction.index()) {
             return;
         }
@@ -39,7 +40,7 @@ final class MarkStore {
     /** Sets a mark from a snapshot, unless it is already higher or the subject does not exist. */
     static void restore(Transaction transaction, MarkKind kind, String subject, @Unsigned long index) {
         String name = Names.lower(subject);
-        Mark present = transaction.table(SystemTables.MARKS).rows().get(SystemTables.markKey(kind, name));
+        Mark present = transaction.table(SystemTables.MARKS).rows().get(SystemTables.markKey(Scope.LOCAL, kind, name));
         boolean higher = present == null || Long.compareUnsigned(present.index(), index) < 0;
         if (higher && exists(transaction, kind, name)) {
             transaction.put(SystemTables.MARKS, new Mark(kind, name, index));
@@ -65,7 +66,7 @@ final class MarkStore {
         }
         for (Extinction extinction : old) {
             transaction.remove(SystemTables.EXTINCTIONS, SystemTables.extinctionKey(extinction));
-            byte[] key = SystemTables.markKey(extinction.kind(), extinction.name());
+            byte[] key = SystemTables.markKey(Scope.LOCAL, extinction.kind(), extinction.name());
             Mark mark = transaction.table(SystemTables.MARKS).rows().get(key);
             if (mark != null
                     && mark.index() == extinction.index()

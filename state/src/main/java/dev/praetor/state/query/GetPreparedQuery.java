@@ -3,8 +3,9 @@ package dev.praetor.state.query;
 import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Interest;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.TableVersion;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,6 @@ public record GetPreparedQuery(String id) implements Query<@Nullable PreparedQue
 
     @Override
     public Interest interest() {
-        return new Interest.Table(QueryTables.QUERIES.name());
+        return QueryTables.QUERIES.interest(Scope.LOCAL);
     }
 }

@@ -6,6 +6,7 @@ import dev.praetor.model.session.SessionCodec;
 import dev.praetor.state.table.Index;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.RowCodec;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.Table;
 
 /** The tables of sessions. */
@@ -29,7 +30,11 @@ public final class SessionTables {
     private SessionTables() {}
 
     public static byte[] sessionKey(String id) {
-        return new KeyBuilder().text(id).build();
+        return sessionKey(Scope.LOCAL, id);
+    }
+
+    static byte[] sessionKey(Scope scope, String id) {
+        return new KeyBuilder(scope).text(id).build();
     }
 
     public static byte[] checkKey(SessionCheck check) {

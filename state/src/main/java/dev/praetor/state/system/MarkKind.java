@@ -1,6 +1,7 @@
 package dev.praetor.state.system;
 
-import dev.praetor.state.interest.Interest;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 
 /** The kind of query that a mark tracks. The codes are stored in snapshots and must not change. */
 public enum MarkKind {
@@ -60,19 +61,13 @@ public enum MarkKind {
     }
 
     /** The interest that is touched when a mark of this kind rises. */
-    public Interest interest(String name) {
+    public Interest interest(Scope scope, String name) {
         return switch (this) {
-            case INSTANCES, HEALTH, CONNECT_INSTANCES, CONNECT_HEALTH, SERVICE_CHECKS -> new Interest.Service(name);
-            case NODE_SERVICES, NODE_CHECKS, NODE_SESSIONS -> new Interest.Node(name);
-            case NODE_COORDINATES -> new Interest.Table("coordinates/" + name);
-            case SESSION -> new Interest.Session(name);
-            case STATUS -> new Interest.Table(statusTable(name));
-            case SERVICE_NAMES -> new Interest.Table("service_names");
+            case INSTANCES, HEALTH, CONNECT_INSTANCES, CONNECT_HEALTH, SERVICE_CHECKS ->
+                new Interest.Service(scope, name);
+            case NODE_SERVICES, NODE_CHECKS, NODE_SESSIONS -> new Interest.Node(scope, name);
+            case SESSION -> new Interest.Session(scope, name);
+            case NODE_COORDINATES, STATUS, SERVICE_NAMES -> new Interest.Subject(scope, code, name);
         };
-    }
-
-    /** Returns the pseudo-table name that interests use for the checks with a status. */
-    public static String statusTable(String status) {
-        return "checks/" + status;
     }
 }

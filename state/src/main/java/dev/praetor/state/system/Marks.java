@@ -1,6 +1,7 @@
 package dev.praetor.state.system;
 
 import dev.praetor.model.wire.Unsigned;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 
 /**
@@ -13,8 +14,8 @@ public final class Marks {
     private Marks() {}
 
     /** Returns the index for one kind of query about a lowercase subject. */
-    public static @Unsigned long index(StateReader state, MarkKind kind, String name) {
-        Mark mark = state.table(SystemTables.MARKS).rows().get(SystemTables.markKey(kind, name));
+    public static @Unsigned long index(StateReader state, Scope scope, MarkKind kind, String name) {
+        Mark mark = state.table(SystemTables.MARKS).rows().get(SystemTables.markKey(scope, kind, name));
         return mark == null ? Counters.marksFloor(state) : mark.index();
     }
 }

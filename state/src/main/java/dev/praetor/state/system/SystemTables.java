@@ -1,14 +1,24 @@
 package dev.praetor.state.system;
 
 import dev.praetor.model.feature.Feature;
+import dev.praetor.state.table.Change;
+import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.Table;
+import java.util.function.Consumer;
 
 /** The state's bookkeeping tables. */
 public final class SystemTables {
 
-    public static final Table<Mark> MARKS = new Table<>(
-            8, "marks", Feature.BASELINE, Mark.FORM, mark -> markKey(mark.kind(), mark.name()), Mark::index);
+    public static final Table<Mark> MARKS = new Table<Mark>(
+                    8,
+                    "marks",
+                    Feature.BASELINE,
+                    Mark.FORM,
+                    mark -> markKey(Scope.LOCAL, mark.kind(), mark.name()),
+                    Mark::index)
+            .touching(SystemTables::markInterests);
 
     /** In the order of their indexes. */
     public static final Table<Extinction> EXTINCTIONS = new Table<>(
@@ -19,8 +29,8 @@ public final class SystemTables {
 
     private SystemTables() {}
 
-    public static byte[] markKey(MarkKind kind, String name) {
-        return new KeyBuilder().raw(kind.code()).text(name).build();
+    public static byte[] markKey(Scope scope, MarkKind kind, String name) {
+        return new KeyBuilder(scope).raw(kind.code()).text(name).build();
     }
 
     static byte[] counterKey(String name) {
@@ -33,5 +43,13 @@ public final class SystemTables {
                 .raw(extinction.kind().code())
                 .text(extinction.name())
                 .build();
+    }
+
+    /** Raising a mark wakes the watchers of its subject; reaping it does not. */
+    private static void markInterests(Change<Mark> change, Consumer<Interest> visitor) {
+        Mark raised = change.after();
+        if (raised != null) {
+            visitor.accept(raised.kind().interest(Scope.LOCAL, raised.name()));
+        }
     }
 }

@@ -1,5 +1,7 @@
 package dev.praetor.state.table;
 
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,4 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param after null when the row is gone
  */
 public record Change<R>(
-        Table<R> table, @Nullable R before, @Nullable R after) {}
+        Table<R> table, @Nullable R before, @Nullable R after) {
+
+    /** Returns the new row, or the old one if it was deleted. */
+    public R row() {
+        return Objects.requireNonNull(after == null ? before : after);
+    }
+
+    /** Visits the interests that this change touches. A key also touches its prefixes, which are not visited. */
+    public void forEachInterest(Consumer<Interest> visitor) {
+        table.forEachInterest(this, visitor);
+    }
+}

@@ -19,7 +19,11 @@ public final class KeyBuilder {
 
     /** Begins with the local scope. */
     public KeyBuilder() {
-        this(Scope.LOCAL.prefix());
+        this(Scope.LOCAL);
+    }
+
+    public KeyBuilder(Scope scope) {
+        this(scope.prefix());
     }
 
     /** Starts from a copy of a key prefix that includes the scope. */

@@ -1,6 +1,9 @@
 package dev.praetor.state.table;
 
-/** The prefix of every row key: admin partition, namespace and source peer. Only the default scope is in use. */
+/**
+ * The admin partition, namespace and source peer of a row, which form the prefix of its key. Names are case-insensitive, and
+ * an empty name means the default. Queries read any scope, but commands write only to {@link #LOCAL}, so all others are empty.
+ */
 public record Scope(String partition, String namespace, String peer) {
 
     /** The default partition and namespace of this cluster itself. */
@@ -8,9 +11,24 @@ public record Scope(String partition, String namespace, String peer) {
 
     private static final byte[] LOCAL_PREFIX = {0};
 
+    public Scope {
+        partition = Names.lower(partition);
+        namespace = Names.lower(namespace);
+        peer = Names.lower(peer);
+    }
+
+    /** Returns the scope of the data imported from a peer, or {@link #LOCAL} if the name is empty. */
+    public static Scope ofPeer(String peer) {
+        return peer.isEmpty() ? LOCAL : new Scope("", "", peer);
+    }
+
+    public boolean isLocal() {
+        return peer.isEmpty() && namespace.isEmpty() && partition.isEmpty();
+    }
+
     /** Returns the scope's key prefix, which the caller must not modify. No scope's prefix starts with another's. */
     public byte[] prefix() {
-        if (equals(LOCAL)) {
+        if (isLocal()) {
             return LOCAL_PREFIX;
         }
         return new KeyBuilder(new byte[] {1})

@@ -4,6 +4,8 @@ import dev.praetor.model.feature.Feature;
 import dev.praetor.model.wire.Unsigned;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,8 @@ public final class Table<R> {
     private final Function<R, byte[]> key;
     private final ToLongFunction<R> measure;
     private final List<Index<R>> indexes = new ArrayList<>();
+    private final Interest allLocalRows;
+    private BiConsumer<Change<R>, Consumer<Interest>> narrowInterests = (change, visitor) -> {};
 
     /**
      * @param position its position among all tables; a new table takes the next free one
@@ -39,6 +43,7 @@ public final class Table<R> {
         this.form = form;
         this.key = key;
         this.measure = measure;
+        this.allLocalRows = new Interest.Table(Scope.LOCAL, name);
     }
 
     /** Declares a secondary index. Call this only while declaring the table. */
@@ -46,6 +51,26 @@ public final class Table<R> {
         Index<R> index = new Index<>(indexes.size(), indexKey);
         indexes.add(index);
         return index;
+    }
+
+    /**
+     * Declares the interests that a change touches besides the whole table. Call this only while declaring the table.
+     *
+     * @return this table
+     */
+    public Table<R> touching(BiConsumer<Change<R>, Consumer<Interest>> interests) {
+        narrowInterests = interests;
+        return this;
+    }
+
+    /** Returns the interest in all rows of a scope. */
+    public Interest interest(Scope scope) {
+        return scope.isLocal() ? allLocalRows : new Interest.Table(scope, name);
+    }
+
+    void forEachInterest(Change<R> change, Consumer<Interest> visitor) {
+        visitor.accept(allLocalRows);
+        narrowInterests.accept(change, visitor);
     }
 
     public int position() {

@@ -20,4 +20,9 @@ public interface TableReader<R> {
     default boolean wasWritten() {
         return lastChange() != 0 || rows().size() > 0;
     }
+
+    /** Returns the index of the last command that changed a row in a scope. Commands write only to the local scope. */
+    default @Unsigned long lastChange(Scope scope) {
+        return scope.isLocal() ? lastChange() : 0;
+    }
 }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.state.Machine;
+import dev.praetor.state.system.MarkKind;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,13 +18,13 @@ class InterestIndexTest {
 
     @Test
     void keyTouchesItselfAndEveryPrefixItBeginsWith() {
-        index.add(new Interest.Key(Bytes.of("a/b")), "key");
-        index.add(new Interest.Key(Bytes.of("a")), "other key");
-        index.add(new Interest.Prefix(Bytes.of("")), "all");
-        index.add(new Interest.Prefix(Bytes.of("a/")), "prefix");
-        index.add(new Interest.Prefix(Bytes.of("a/b")), "same");
-        index.add(new Interest.Prefix(Bytes.of("a/b/")), "deeper");
-        index.add(new Interest.Table("kvs"), "table");
+        index.add(new Interest.Key(Scope.LOCAL, Bytes.of("a/b")), "key");
+        index.add(new Interest.Key(Scope.LOCAL, Bytes.of("a")), "other key");
+        index.add(new Interest.Prefix(Scope.LOCAL, Bytes.of("")), "all");
+        index.add(new Interest.Prefix(Scope.LOCAL, Bytes.of("a/")), "prefix");
+        index.add(new Interest.Prefix(Scope.LOCAL, Bytes.of("a/b")), "same");
+        index.add(new Interest.Prefix(Scope.LOCAL, Bytes.of("a/b/")), "deeper");
+        index.add(new Interest.Table(Scope.LOCAL, "kvs"), "table");
         machine.key("set", "a/b", "v");
         assertThat(index.touchedBy(machine.changes()))
                 .containsExactlyInAnyOrder("key", "all", "prefix", "same", "table");
@@ -35,9 +38,9 @@ class InterestIndexTest {
         machine.register("n", Machine.service("2", "db").build());
         machine.register("m", Machine.service("1", "api").build());
         for (String name : List.of("web", "db", "api")) {
-            index.add(new Interest.Service(name), name);
+            index.add(new Interest.Service(Scope.LOCAL, name), name);
         }
-        index.add(new Interest.Node("n"), "node");
+        index.add(new Interest.Node(Scope.LOCAL, "n"), "node");
         machine.register(Machine.node("n").address("10.9.9.9").build());
         assertThat(index.touchedBy(machine.changes())).containsExactlyInAnyOrder("web", "db", "node");
         machine.register(Machine.node("n")
@@ -60,10 +63,10 @@ class InterestIndexTest {
         machine.key("delete", "k", "");
         machine.register("n", Machine.service("1", "web").build());
         machine.deregister("n", "", "");
-        index.add(new Interest.Prefix(Bytes.EMPTY), "all keys");
-        index.add(new Interest.Service("web"), "web");
-        index.add(new Interest.Node("n"), "node");
-        index.add(new Interest.Table("service_names"), "names");
+        index.add(new Interest.Prefix(Scope.LOCAL, Bytes.EMPTY), "all keys");
+        index.add(new Interest.Service(Scope.LOCAL, "web"), "web");
+        index.add(new Interest.Node(Scope.LOCAL, "n"), "node");
+        index.add(MarkKind.SERVICE_NAMES.interest(Scope.LOCAL, ""), "names");
         machine.reap(machine.index());
         assertThat(machine.changes().isEmpty()).isFalse();
         assertThat(index.touchedBy(machine.changes())).isEmpty();
@@ -72,7 +75,9 @@ class InterestIndexTest {
     @Test
     void removedSubscriptionIsNotFound() {
         Interest interest = new Interest.AnyOf(List.of(
-                new Interest.Key(Bytes.of("k")), new Interest.Prefix(Bytes.of("k")), new Interest.Table("kvs")));
+                new Interest.Key(Scope.LOCAL, Bytes.of("k")),
+                new Interest.Prefix(Scope.LOCAL, Bytes.of("k")),
+                new Interest.Table(Scope.LOCAL, "kvs")));
         index.add(interest, "one");
         index.add(interest, "two");
         index.remove(interest, "one");

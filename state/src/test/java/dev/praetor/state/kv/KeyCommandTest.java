@@ -10,7 +10,8 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.state.Machine;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.MessageType;
-import dev.praetor.state.interest.Interest;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -108,7 +109,7 @@ class KeyCommandTest {
         machine.key("set", "config/orders/a", "v");
         machine.key("set", "other", "v");
         ListEntries missing = ListEntries.in(machine.snapshot(), Bytes.of("config/orders,default/"));
-        assertThat(missing.interest()).isEqualTo(new Interest.Prefix(Bytes.of("config/")));
+        assertThat(missing.interest()).isEqualTo(new Interest.Prefix(Scope.LOCAL, Bytes.of("config/")));
         assertThat(machine.indexOf(missing)).isEqualTo(1);
         machine.key("set", "config/orders/b", "v");
         machine.key("set", "other", "w");

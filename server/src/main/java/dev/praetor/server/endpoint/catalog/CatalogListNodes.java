@@ -16,6 +16,7 @@ import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListNodes;
+import dev.praetor.state.table.Scope;
 import java.util.List;
 import java.util.Map;
 
@@ -38,12 +39,11 @@ public final class CatalogListNodes implements ServiceMethod<DCSpecificRequest, 
         return nearest.first(
                 watches.read(
                         Read.listing(
-                                        new ListNodes(),
+                                        new ListNodes(Scope.ofPeer(request.peerName())),
                                         new Matching(
                                                 Filters.orEmpty(request.nodeMetaFilters()),
                                                 Filters.expression(request.options(), NodeSelectors.ALL)),
                                         IndexedNodes::new)
-                                .ofPeer(request.peerName())
                                 .seenBy(rights, AclFilters.NODES),
                         request.options()),
                 request.source(),

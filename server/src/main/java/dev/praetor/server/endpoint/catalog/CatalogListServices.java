@@ -18,6 +18,7 @@ import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListInstances;
 import dev.praetor.state.catalog.ListServices;
+import dev.praetor.state.table.Scope;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,17 +41,20 @@ public final class CatalogListServices implements ServiceMethod<DCSpecificReques
         if (!expression.isEmpty() || !rights.authorizer().allowsAll(Resource.NODE, Access.READ)) {
             return watches.read(
                     Read.listing(
-                                    new ListInstances(Filters.orEmpty(request.nodeMetaFilters())),
+                                    new ListInstances(
+                                            Scope.ofPeer(request.peerName()),
+                                            Filters.orEmpty(request.nodeMetaFilters())),
                                     new ByName(expression),
                                     IndexedServices::new)
-                            .ofPeer(request.peerName())
                             .seenBy(rights, AclFilters.INSTANCES)
                             .filteredByNodeMeta(rights, Filters.orEmpty(request.nodeMetaFilters())),
                     request.options());
         }
         return watches.read(
-                Read.listing(new ListServices(Filters.orEmpty(request.nodeMetaFilters())), IndexedServices::new)
-                        .ofPeer(request.peerName())
+                Read.listing(
+                                new ListServices(
+                                        Scope.ofPeer(request.peerName()), Filters.orEmpty(request.nodeMetaFilters())),
+                                IndexedServices::new)
                         .seenBy(rights, AclFilters.SERVICE_NAMES),
                 request.options());
     }

@@ -22,6 +22,7 @@ import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListNodeServices;
+import dev.praetor.state.table.Scope;
 import java.time.Instant;
 import java.util.List;
 
@@ -48,10 +49,9 @@ public final class CatalogNodeServiceList implements ServiceMethod<NodeSpecificR
         }
         Reply<RpcResponse<IndexedNodeServiceList>> services = watches.read(
                 Read.row(
-                                new ListNodeServices(request.node()),
+                                new ListNodeServices(Scope.ofPeer(request.peerName()), request.node()),
                                 new Matching(Filters.expression(request.options(), NodeServiceSelectors.ALL)),
                                 IndexedNodeServiceList::new)
-                        .ofPeer(request.peerName())
                         .seenBy(rights, AclFilters.NODE_SERVICE_LIST),
                 request.options());
         return request.peerName().isEmpty()

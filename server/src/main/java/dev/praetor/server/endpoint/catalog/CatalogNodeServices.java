@@ -17,6 +17,7 @@ import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.GetNodeServices;
+import dev.praetor.state.table.Scope;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -37,10 +38,9 @@ public final class CatalogNodeServices implements ServiceMethod<NodeSpecificRequ
         }
         return watches.read(
                 Read.row(
-                                new GetNodeServices(request.node()),
+                                new GetNodeServices(Scope.ofPeer(request.peerName()), request.node()),
                                 new Matching(Filters.expression(request.options(), NodeServiceSelectors.ALL)),
                                 IndexedNodeServices::new)
-                        .ofPeer(request.peerName())
                         .seenBy(rights, AclFilters.NODE_SERVICES),
                 request.options());
     }

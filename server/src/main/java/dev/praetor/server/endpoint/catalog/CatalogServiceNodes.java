@@ -21,6 +21,7 @@ import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListInstancesAtAddress;
 import dev.praetor.state.catalog.ListServiceInstances;
+import dev.praetor.state.table.Scope;
 import java.util.List;
 
 /**
@@ -47,8 +48,10 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
         if (request.serviceName().isEmpty() && !request.serviceAddress().isEmpty()) {
             return nearest.first(
                     watches.read(
-                            Read.listing(new ListInstancesAtAddress(request.serviceAddress()), IndexedServiceNodes::new)
-                                    .ofPeer(request.peerName())
+                            Read.listing(
+                                            new ListInstancesAtAddress(
+                                                    Scope.ofPeer(request.peerName()), request.serviceAddress()),
+                                            IndexedServiceNodes::new)
                                     .seenBy(rights, AclFilters.INSTANCES),
                             request.options()),
                     request.source(),
@@ -60,7 +63,8 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
         if (request.connect() && !rights.allows(Resource.SERVICE, Access.READ, request.serviceName())) {
             return watches.read(
                     Read.listing(
-                                    new ListServiceInstances(request.serviceName(), true),
+                                    new ListServiceInstances(
+                                            Scope.ofPeer(request.peerName()), request.serviceName(), true),
                                     new Nothing(),
                                     (none, meta) -> new IndexedServiceNodes(none, meta.withoutLeader()))
                             .allowedBy(rights),
@@ -69,12 +73,14 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
         return nearest.first(
                 watches.read(
                         Read.listing(
-                                        new ListServiceInstances(request.serviceName(), request.connect()),
+                                        new ListServiceInstances(
+                                                Scope.ofPeer(request.peerName()),
+                                                request.serviceName(),
+                                                request.connect()),
                                         new Matching(
                                                 ServiceFilter.of(request),
                                                 Filters.expression(request.options(), ServiceNodeSelectors.ALL)),
                                         IndexedServiceNodes::new)
-                                .ofPeer(request.peerName())
                                 .seenBy(rights, AclFilters.INSTANCES),
                         request.options()),
                 request.source(),

@@ -15,6 +15,7 @@ import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListChecksInState;
+import dev.praetor.state.table.Scope;
 
 /** Lists the checks with a given status, or all checks. */
 public final class HealthChecksInState implements ServiceMethod<ChecksInStateRequest, IndexedHealthChecks> {
@@ -38,11 +39,12 @@ public final class HealthChecksInState implements ServiceMethod<ChecksInStateReq
                 watches.read(
                         Read.listing(
                                         new ListChecksInState(
-                                                request.state(), Filters.orEmpty(request.nodeMetaFilters())),
+                                                Scope.ofPeer(request.peerName()),
+                                                request.state(),
+                                                Filters.orEmpty(request.nodeMetaFilters())),
                                         new ExpressionView<>(
                                                 Filters.expression(request.options(), HealthCheckSelectors.ALL)),
                                         IndexedHealthChecks::new)
-                                .ofPeer(request.peerName())
                                 .seenBy(rights, AclFilters.CHECKS)
                                 .filteredByNodeMeta(rights, Filters.orEmpty(request.nodeMetaFilters())),
                         request.options()),

@@ -13,6 +13,7 @@ import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListNodeChecks;
+import dev.praetor.state.table.Scope;
 
 /** Reads the checks of a node and of the services on it. */
 public final class HealthNodeChecks implements ServiceMethod<NodeSpecificRequest, IndexedHealthChecks> {
@@ -27,10 +28,9 @@ public final class HealthNodeChecks implements ServiceMethod<NodeSpecificRequest
     public Reply<RpcResponse<IndexedHealthChecks>> call(NodeSpecificRequest request, Permissions rights) {
         return watches.read(
                 Read.row(
-                                new ListNodeChecks(request.node()),
+                                new ListNodeChecks(Scope.ofPeer(request.peerName()), request.node()),
                                 new ExpressionView<>(Filters.expression(request.options(), HealthCheckSelectors.ALL)),
                                 IndexedHealthChecks::new)
-                        .ofPeer(request.peerName())
                         .seenBy(rights, AclFilters.CHECKS),
                 request.options());
     }

@@ -15,6 +15,7 @@ import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListServiceChecks;
+import dev.praetor.state.table.Scope;
 
 /** Reads the checks of a service's instances. */
 public final class HealthServiceChecks implements ServiceMethod<ServiceSpecificRequest, IndexedHealthChecks> {
@@ -38,11 +39,12 @@ public final class HealthServiceChecks implements ServiceMethod<ServiceSpecificR
                 watches.read(
                         Read.listing(
                                         new ListServiceChecks(
-                                                request.serviceName(), Filters.orEmpty(request.nodeMetaFilters())),
+                                                Scope.ofPeer(request.peerName()),
+                                                request.serviceName(),
+                                                Filters.orEmpty(request.nodeMetaFilters())),
                                         new ExpressionView<>(
                                                 Filters.expression(request.options(), HealthCheckSelectors.ALL)),
                                         IndexedHealthChecks::new)
-                                .ofPeer(request.peerName())
                                 .seenBy(rights, AclFilters.CHECKS)
                                 .filteredByNodeMeta(rights, Filters.orEmpty(request.nodeMetaFilters())),
                         request.options()),

@@ -20,6 +20,7 @@ import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListCheckServiceNodes;
+import dev.praetor.state.table.Scope;
 import java.util.List;
 
 /** Lists the instances of a service, or its mesh endpoints, with their nodes and checks. */
@@ -52,7 +53,8 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
         if (request.ingress()) {
             return watches.read(
                     Read.listing(
-                                    new ListCheckServiceNodes(request.serviceName(), false),
+                                    new ListCheckServiceNodes(
+                                            Scope.ofPeer(request.peerName()), request.serviceName(), false),
                                     new NoGateways(),
                                     IndexedCheckServiceNodes::new)
                             .allowedBy(rights),
@@ -61,10 +63,12 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
         return nearest.first(
                 watches.read(
                         Read.listing(
-                                        new ListCheckServiceNodes(request.serviceName(), request.connect()),
+                                        new ListCheckServiceNodes(
+                                                Scope.ofPeer(request.peerName()),
+                                                request.serviceName(),
+                                                request.connect()),
                                         matching,
                                         IndexedCheckServiceNodes::new)
-                                .ofPeer(request.peerName())
                                 .seenBy(rights, AclFilters.HEALTHY_INSTANCES),
                         request.options()),
                 request.source(),

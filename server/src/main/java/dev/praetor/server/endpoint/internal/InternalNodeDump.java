@@ -13,6 +13,7 @@ import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListNodeInfos;
+import dev.praetor.state.table.Scope;
 
 /** Reads all nodes with their services and checks. */
 public final class InternalNodeDump implements ServiceMethod<DCSpecificRequest, IndexedNodeDump> {
@@ -27,10 +28,9 @@ public final class InternalNodeDump implements ServiceMethod<DCSpecificRequest, 
     public Reply<RpcResponse<IndexedNodeDump>> call(DCSpecificRequest request, Permissions rights) {
         return watches.read(
                 Read.listing(
-                                new ListNodeInfos(),
+                                new ListNodeInfos(Scope.ofPeer(request.peerName())),
                                 new ExpressionView<>(Filters.expression(request.options(), NodeInfoSelectors.ALL)),
                                 (nodes, meta) -> new IndexedNodeDump(null, nodes, meta))
-                        .ofPeer(request.peerName())
                         .seenBy(rights, AclFilters.NODES_WITH_SERVICES),
                 request.options());
     }

@@ -10,6 +10,7 @@ import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.GetNodeInfo;
+import dev.praetor.state.table.Scope;
 import java.util.List;
 
 /** Reads a node with its services and checks. */
@@ -25,10 +26,9 @@ public final class InternalNodeInfo implements ServiceMethod<NodeSpecificRequest
     public Reply<RpcResponse<IndexedNodeDump>> call(NodeSpecificRequest request, Permissions rights) {
         return watches.read(
                 Read.row(
-                                new GetNodeInfo(request.node()),
+                                new GetNodeInfo(Scope.ofPeer(request.peerName()), request.node()),
                                 (node, meta) ->
                                         new IndexedNodeDump(null, node == null ? List.of() : List.of(node), meta))
-                        .ofPeer(request.peerName())
                         .seenBy(rights, AclFilters.NODE),
                 request.options());
     }

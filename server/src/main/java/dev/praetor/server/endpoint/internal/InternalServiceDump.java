@@ -15,6 +15,7 @@ import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListAllCheckServiceNodes;
+import dev.praetor.state.table.Scope;
 import java.util.List;
 
 /**
@@ -33,11 +34,10 @@ public final class InternalServiceDump implements ServiceMethod<ServiceDumpReque
     public Reply<RpcResponse<IndexedNodesWithGateways>> call(ServiceDumpRequest request, Permissions rights) {
         return watches.read(
                 Read.listing(
-                                new ListAllCheckServiceNodes(),
+                                new ListAllCheckServiceNodes(Scope.ofPeer(request.peerName())),
                                 new Matching(
                                         request.useServiceKind(),
                                         request.useServiceKind() ? request.serviceKind() : "",
-                                        !request.peerName().isEmpty(),
                                         Filters.expression(request.options(), CheckServiceNodeSelectors.ALL)),
                                 (instances, meta) -> new IndexedNodesWithGateways(null, instances, null, meta))
                         .seenBy(rights, AclFilters.HEALTHY_INSTANCES),
@@ -46,17 +46,13 @@ public final class InternalServiceDump implements ServiceMethod<ServiceDumpReque
 
     /**
      * Selects the instances of a kind that match the filter expression.
-     *
-     * @param nothing whether to match nothing, as for a peer's services
      */
-    record Matching(boolean ofKind, String kind, boolean nothing, Filter<CheckServiceNode> expression)
+    record Matching(boolean ofKind, String kind, Filter<CheckServiceNode> expression)
             implements ViewRule<List<CheckServiceNode>, List<CheckServiceNode>> {
 
         @Override
         public List<CheckServiceNode> see(List<CheckServiceNode> instances) {
-            if (nothing) {
-                return List.of();
-            }
+
             return ofKind || !expression.isEmpty() ? Filters.keep(instances, this::shows) : instances;
         }
 

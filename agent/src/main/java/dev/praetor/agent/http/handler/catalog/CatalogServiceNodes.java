@@ -1,7 +1,6 @@
 package dev.praetor.agent.http.handler.catalog;
 
 import dev.praetor.agent.cache.CacheRequest;
-import dev.praetor.agent.http.Absent;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CachedReads;
 import dev.praetor.agent.http.CommonParameters;
@@ -18,6 +17,7 @@ import dev.praetor.model.catalog.ServiceNodeCodec;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.server.route.Encodings;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.RpcResponse;
 import java.util.List;
@@ -45,10 +45,12 @@ final class CatalogServiceNodes implements Handler {
         QueryOptions options = common.options(request);
         String service = request.requiredArgument("Missing service name");
         List<String> tags = request.parameters().all("tag");
+        String peer = request.parameters().text("peer");
         ServiceSpecificRequest call = new ServiceSpecificRequestBuilder()
                 .datacenter(common.datacenter(request))
                 .nodeMetaFilters(CommonParameters.nodeMeta(request))
-                .serviceName(Absent.orName(request, service))
+                .peerName(peer)
+                .serviceName(service)
                 .serviceTags(tags.isEmpty() ? null : tags)
                 .tagFilter(!tags.isEmpty())
                 .source(common.source(request))
@@ -61,14 +63,14 @@ final class CatalogServiceNodes implements Handler {
                 with -> ServiceSpecificRequestBuilder.from(call).options(with).build(),
                 nodes -> nodes.meta().index(),
                 service);
-        return QueryMetaHeaders.onFailure(
-                CachedReads.answer(api, question, options, common.caller(request), answer -> answer(answer, options)));
+        return QueryMetaHeaders.onFailure(CachedReads.answer(
+                api, question, options, common.caller(request), answer -> answer(answer, peer, options)));
     }
 
-    private static Response answer(RpcResponse<IndexedServiceNodes> answer, QueryOptions options) {
-        List<ServiceNode> nodes = answer.value().serviceNodes();
+    private static Response answer(RpcResponse<IndexedServiceNodes> answer, String peer, QueryOptions options) {
+        List<ServiceNode> nodes = PeerRows.filter(answer.value().serviceNodes(), peer, ServiceNode::peerName);
         return Response.json(
-                        answer.encodings(),
+                        peer.isEmpty() ? answer.encodings() : Encodings.NONE,
                         Form.SERVICE_NODES,
                         () -> JsonLists.encode(nodes, ServiceNodeCodec.INSTANCE, CatalogServiceNodes::shown))
                 .with(QueryMetaHeaders.headers(answer.value().meta(), options));

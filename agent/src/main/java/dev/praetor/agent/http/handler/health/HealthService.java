@@ -1,7 +1,6 @@
 package dev.praetor.agent.http.handler.health;
 
 import dev.praetor.agent.cache.CacheRequest;
-import dev.praetor.agent.http.Absent;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CachedReads;
 import dev.praetor.agent.http.CommonParameters;
@@ -12,6 +11,7 @@ import dev.praetor.agent.http.Parameters;
 import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.handler.catalog.PeerRows;
 import dev.praetor.agent.stream.StreamedHealth;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.CheckServiceNode;
@@ -26,6 +26,7 @@ import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.server.route.Encodings;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.RpcResponse;
 import java.util.List;
@@ -73,10 +74,12 @@ final class HealthService implements Handler {
         refuseSamenessGroup(parameters);
         boolean passing = passing(parameters);
         List<String> tags = kind == Kind.SERVICE ? parameters.all("tag") : List.of();
+        String peer = request.parameters().text("peer");
         ServiceSpecificRequest call = new ServiceSpecificRequestBuilder()
                 .datacenter(common.datacenter(request))
                 .nodeMetaFilters(CommonParameters.nodeMeta(request))
-                .serviceName(Absent.orName(request, service))
+                .peerName(peer)
+                .serviceName(service)
                 .serviceTags(tags.isEmpty() ? null : tags)
                 .tagFilter(!tags.isEmpty())
                 .healthFilterType(passing ? HealthFilter.ONLY_PASSING : HealthFilter.NONE)
@@ -95,7 +98,8 @@ final class HealthService implements Handler {
                 with -> ServiceSpecificRequestBuilder.from(call).options(with).build(),
                 nodes -> nodes.meta().index(),
                 new CacheVariant(kind, service, streaming));
-        return CachedReads.answer(api, question, options, common.caller(request), answer -> answer(answer, options));
+        return CachedReads.answer(
+                api, question, options, common.caller(request), answer -> answer(answer, peer, options));
     }
 
     /** Whether Consul would use its streaming backend and report that in the headers (semantics.md 1.12). */
@@ -134,11 +138,14 @@ final class HealthService implements Handler {
         throw new HttpError(400, "Invalid value for ?passing");
     }
 
-    private static Response answer(RpcResponse<IndexedCheckServiceNodes> answer, QueryOptions options) {
-        List<CheckServiceNode> nodes = answer.value().nodes();
+    private static Response answer(RpcResponse<IndexedCheckServiceNodes> answer, String peer, QueryOptions options) {
+        List<CheckServiceNode> nodes = PeerRows.filter(
+                answer.value().nodes(),
+                peer,
+                instance -> instance.node() == null ? "" : instance.node().peerName());
         QueryMeta meta = answer.value().meta();
         return Response.json(
-                        answer.encodings(),
+                        peer.isEmpty() ? answer.encodings() : Encodings.NONE,
                         Form.INSTANCES,
                         () -> JsonLists.encode(nodes, CheckServiceNodeCodec.INSTANCE, HealthService::shown))
                 .with(

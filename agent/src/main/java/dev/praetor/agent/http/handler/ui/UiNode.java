@@ -1,12 +1,12 @@
 package dev.praetor.agent.http.handler.ui;
 
-import dev.praetor.agent.http.Absent;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.handler.catalog.PeerRows;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.IndexedNodeDump;
 import dev.praetor.model.catalog.NodeInfo;
@@ -37,15 +37,16 @@ final class UiNode implements Handler {
         common.refuseEnterprise(request);
         QueryOptions options = common.options(request);
         String node = request.requiredArgument("Missing node name");
-        NodeSpecificRequest call =
-                new NodeSpecificRequest(common.datacenter(request), Absent.orName(request, node), "", false, options);
+        NodeSpecificRequest call = new NodeSpecificRequest(
+                common.datacenter(request), node, request.parameters().text("peer"), false, options);
         return QueryMetaHeaders.onFailure(api.router()
                 .call(Methods.INTERNAL_NODE_INFO, call, common.caller(request))
                 .map(answer -> answer(request, answer)));
     }
 
     private static Response answer(Request request, RpcResponse<IndexedNodeDump> answer) {
-        List<NodeInfo> found = answer.value().dump();
+        List<NodeInfo> found =
+                PeerRows.filter(answer.value().dump(), request.parameters().text("peer"), NodeInfo::peerName);
         if (found == null || found.isEmpty()) {
             return QueryMetaHeaders.missing(request, answer.value().meta());
         }
