@@ -9,6 +9,7 @@ import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandFailedException;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.command.CommandType;
+import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.lifecycle.TouchedSubjects;
 import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.schema.Schema;
@@ -16,6 +17,7 @@ import dev.praetor.state.snapshot.KeptRecordMigration;
 import dev.praetor.state.snapshot.Restoration;
 import dev.praetor.state.snapshot.Staging;
 import dev.praetor.state.system.SystemModule;
+import dev.praetor.state.table.TableVersion;
 import dev.praetor.state.table.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -259,8 +261,9 @@ public final class StateMachine {
         offset = lowest - raftIndex;
         index = lowest;
         floor = lowest;
-        transaction = new Transaction(restored.tables());
+        List<TableVersion<?>> tables = UsedFeatures.carryOver(transaction, restored.tables(), index);
+        transaction = new Transaction(tables);
         published = null;
-        setCheckpoint(restored);
+        setCheckpoint(StateSnapshot.of(index, offset, floor, tables));
     }
 }

@@ -7,8 +7,8 @@ import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.CommandRejectedException;
+import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.schema.Schema;
-import dev.praetor.state.schema.TableDescriptor;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
 import dev.praetor.state.table.Transaction;
@@ -102,7 +102,7 @@ public final class Restoration {
     /**
      * Completes the restore.
      *
-     * @param current the state that is being replaced
+     * @param current the state that is being replaced; only the gated features that it has used get their records
      * @return the restored state, with the highest index found in it
      * @throws CommandRejectedException if a step is missing or a record is corrupt
      */
@@ -115,12 +115,8 @@ public final class Restoration {
         tables.begin(highest);
         Map<Table<?>, Long> lastChanges = RestoredIndexes.load(schema.descriptors(Feature.BASELINE), tables, highest);
         for (Feature feature : schema.gatedFeatures()) {
-            for (TableDescriptor descriptor : schema.descriptors(feature)) {
-                // A feature that is in use stays in use, so its restored records must be readable at once.
-                if (current.table(descriptor.table()).wasWritten()) {
-                    KeptRecordMigration.migrate(schema, feature, tables);
-                    lastChanges.put(descriptor.table(), Math.max(1, highest));
-                }
+            if (UsedFeatures.contains(current, feature)) {
+                KeptRecordMigration.migrate(schema, feature, tables);
             }
         }
         for (Table<?> table : schema.tables()) {

@@ -3,6 +3,7 @@ package dev.praetor.state.snapshot;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kept.KeptRecord;
 import dev.praetor.state.kept.KeptTables;
 import dev.praetor.state.modules.StateModules;
@@ -95,6 +96,10 @@ public final class StateStreamWriter {
     private void kept(RecordType type) throws IOException {
         Cursor<KeptRecord> cursor = state.table(KeptTables.KEPT).rows().prefix(KeptTables.prefix(type.number()));
         while (cursor.next()) {
+            if (type == RecordType.SYSTEM_METADATA
+                    && UsedFeatures.isFeatureKey(cursor.value().key())) {
+                continue;
+            }
             frame.rawByte(type.number());
             frame.verbatim(cursor.value().value().array());
             end();

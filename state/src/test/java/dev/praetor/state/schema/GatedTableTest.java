@@ -10,6 +10,7 @@ import dev.praetor.state.StateMachine;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.MessageType;
+import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kept.KeptTables;
 import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.snapshot.InternalSnapshot;
@@ -104,6 +105,7 @@ class GatedTableTest {
 
     @Test
     void restoreFillsATableThatIsInUse() throws IOException {
+        newer.apply(new Command(MessageType.SYSTEM_METADATA, UsedFeatures.firstUse(Widgets.FEATURE)));
         newer.apply(Widgets.toggle("old"));
         restoreSteps().forEach(newer::apply);
         assertThat(newer.widgets()).isEmpty();
