@@ -16,7 +16,7 @@ import dev.praetor.state.schema.Schema;
 import dev.praetor.state.snapshot.KeptRecordMigration;
 import dev.praetor.state.snapshot.Restoration;
 import dev.praetor.state.snapshot.Staging;
-import dev.praetor.state.system.SystemModule;
+import dev.praetor.state.system.SystemStateModule;
 import dev.praetor.state.table.TableVersion;
 import dev.praetor.state.table.Transaction;
 import java.util.ArrayList;
@@ -180,7 +180,7 @@ public final class StateMachine {
             return new Applied(new ApplyError(rejection.text()), ChangeSet.EMPTY);
         } catch (RuntimeException | StackOverflowError failure) {
             abandon(request);
-            return failed(raftIndex, SystemModule.RESTORE, failure);
+            return failed(raftIndex, SystemStateModule.RESTORE, failure);
         }
     }
 

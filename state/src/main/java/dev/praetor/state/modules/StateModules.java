@@ -1,18 +1,18 @@
 package dev.praetor.state.modules;
 
-import dev.praetor.state.acl.AclModule;
-import dev.praetor.state.config.ConfigEntryModule;
-import dev.praetor.state.coordinate.CoordinateModule;
-import dev.praetor.state.federation.FederationModule;
-import dev.praetor.state.kv.KeyModule;
-import dev.praetor.state.lifecycle.CatalogModule;
-import dev.praetor.state.lifecycle.MarkModule;
-import dev.praetor.state.lifecycle.SessionModule;
-import dev.praetor.state.operator.AutopilotModule;
-import dev.praetor.state.query.PreparedQueryModule;
+import dev.praetor.state.acl.AclStateModule;
+import dev.praetor.state.config.ConfigEntryStateModule;
+import dev.praetor.state.coordinate.CoordinateStateModule;
+import dev.praetor.state.federation.FederationStateModule;
+import dev.praetor.state.kv.KeyStateModule;
+import dev.praetor.state.lifecycle.CatalogStateModule;
+import dev.praetor.state.lifecycle.MarkStateModule;
+import dev.praetor.state.lifecycle.SessionStateModule;
+import dev.praetor.state.operator.AutopilotStateModule;
+import dev.praetor.state.query.PreparedQueryStateModule;
 import dev.praetor.state.schema.Schema;
-import dev.praetor.state.system.SystemModule;
-import dev.praetor.state.txn.TxnModule;
+import dev.praetor.state.system.SystemStateModule;
+import dev.praetor.state.txn.TxnStateModule;
 import java.util.List;
 
 /** Lists the modules that make up the replicated state. */
@@ -20,18 +20,18 @@ public final class StateModules {
 
     /** The tables and commands of this release. */
     public static final Schema SCHEMA = Schema.of(List.of(
-            AclModule.MODULE,
-            AutopilotModule.MODULE,
-            CatalogModule.MODULE,
-            ConfigEntryModule.MODULE,
-            CoordinateModule.MODULE,
-            FederationModule.MODULE,
-            KeyModule.MODULE,
-            MarkModule.MODULE,
-            PreparedQueryModule.MODULE,
-            SessionModule.MODULE,
-            SystemModule.MODULE,
-            TxnModule.MODULE));
+            AclStateModule.MODULE,
+            AutopilotStateModule.MODULE,
+            CatalogStateModule.MODULE,
+            ConfigEntryStateModule.MODULE,
+            CoordinateStateModule.MODULE,
+            FederationStateModule.MODULE,
+            KeyStateModule.MODULE,
+            MarkStateModule.MODULE,
+            PreparedQueryStateModule.MODULE,
+            SessionStateModule.MODULE,
+            SystemStateModule.MODULE,
+            TxnStateModule.MODULE));
 
     private StateModules() {}
 }

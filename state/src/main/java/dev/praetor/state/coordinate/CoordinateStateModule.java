@@ -8,7 +8,7 @@ import dev.praetor.state.schema.TableDescriptor;
 import java.util.List;
 
 /** The network coordinate table and command. */
-public final class CoordinateModule {
+public final class CoordinateStateModule {
 
     /** Updates node coordinates. Returns nothing. */
     public static final CommandType COORDINATES = CommandType.of(
@@ -24,5 +24,5 @@ public final class CoordinateModule {
                     .withIndexRow()),
             List.of(COORDINATES));
 
-    private CoordinateModule() {}
+    private CoordinateStateModule() {}
 }

@@ -10,7 +10,7 @@ import dev.praetor.state.snapshot.RecordType;
 import java.util.List;
 
 /** The tables and commands of the KV store. */
-public final class KeyModule {
+public final class KeyStateModule {
 
     /**
      * Writes keys. Returns a {@link Boolean} for {@code cas}, {@code delete-cas}, {@code lock} and {@code unlock},
@@ -26,5 +26,5 @@ public final class KeyModule {
                             .withIndexRow()),
             List.of(KVS));
 
-    private KeyModule() {}
+    private KeyStateModule() {}
 }

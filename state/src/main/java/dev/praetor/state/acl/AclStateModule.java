@@ -23,7 +23,7 @@ import dev.praetor.state.snapshot.RecordType;
 import java.util.List;
 
 /** The ACL tables and commands. */
-public final class AclModule {
+public final class AclStateModule {
 
     /** Creates the initial management token. Returns nothing. */
     public static final CommandType ACL_BOOTSTRAP = CommandType.of(
@@ -153,5 +153,5 @@ public final class AclModule {
                     ACL_AUTH_METHOD_SET,
                     ACL_AUTH_METHOD_DELETE));
 
-    private AclModule() {}
+    private AclStateModule() {}
 }

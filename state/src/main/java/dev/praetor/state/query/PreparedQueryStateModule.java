@@ -10,7 +10,7 @@ import dev.praetor.state.snapshot.RecordType;
 import java.util.List;
 
 /** The prepared query table and command. */
-public final class PreparedQueryModule {
+public final class PreparedQueryStateModule {
 
     /** Writes or deletes a prepared query. Returns nothing. */
     public static final CommandType PREPARED_QUERY = CommandType.of(
@@ -27,5 +27,5 @@ public final class PreparedQueryModule {
                     .withIndexRow()),
             List.of(PREPARED_QUERY));
 
-    private PreparedQueryModule() {}
+    private PreparedQueryStateModule() {}
 }

@@ -10,7 +10,7 @@ import dev.praetor.state.system.SystemTables;
 import java.util.List;
 
 /** The tables that track deletions and query indexes, and the command that reaps them. */
-public final class MarkModule {
+public final class MarkStateModule {
 
     /** Reaps tombstones. Returns nothing. */
     public static final CommandType TOMBSTONE = CommandType.of(
@@ -26,5 +26,5 @@ public final class MarkModule {
             List.of(TableDescriptor.internal(SystemTables.MARKS), TableDescriptor.internal(SystemTables.EXTINCTIONS)),
             List.of(TOMBSTONE));
 
-    private MarkModule() {}
+    private MarkStateModule() {}
 }

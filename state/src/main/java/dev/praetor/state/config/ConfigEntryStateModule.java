@@ -10,7 +10,7 @@ import dev.praetor.state.snapshot.RecordType;
 import java.util.List;
 
 /** The config entry table and command. */
-public final class ConfigEntryModule {
+public final class ConfigEntryStateModule {
 
     /** Writes or deletes a config entry. Returns a {@link Boolean}, or nothing for an unconditional delete. */
     public static final CommandType CONFIG_ENTRY = CommandType.of(
@@ -27,5 +27,5 @@ public final class ConfigEntryModule {
                     .withIndexRow()),
             List.of(CONFIG_ENTRY));
 
-    private ConfigEntryModule() {}
+    private ConfigEntryStateModule() {}
 }

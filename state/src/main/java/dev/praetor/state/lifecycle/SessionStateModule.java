@@ -10,7 +10,7 @@ import dev.praetor.state.session.SessionTables;
 import java.util.List;
 
 /** The session tables and commands. */
-public final class SessionModule {
+public final class SessionStateModule {
 
     /** Creates or destroys a session. Returns the ID as a {@link String} for {@code create}, otherwise nothing. */
     public static final CommandType SESSION = CommandType.of(
@@ -29,5 +29,5 @@ public final class SessionModule {
                     TableDescriptor.internal(SessionTables.SESSION_CHECKS)),
             List.of(SESSION));
 
-    private SessionModule() {}
+    private SessionStateModule() {}
 }

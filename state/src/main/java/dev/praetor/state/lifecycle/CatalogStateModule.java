@@ -10,7 +10,7 @@ import dev.praetor.state.schema.TableDescriptor;
 import java.util.List;
 
 /** The catalog tables and commands. The records of a node also carry its services and checks. */
-public final class CatalogModule {
+public final class CatalogStateModule {
 
     /** Registers a node with a service and checks. Returns nothing. */
     public static final CommandType REGISTER = CommandType.of(
@@ -35,5 +35,5 @@ public final class CatalogModule {
                     TableDescriptor.internal(CatalogTables.SERVICE_NAMES)),
             List.of(REGISTER, DEREGISTER));
 
-    private CatalogModule() {}
+    private CatalogStateModule() {}
 }

@@ -10,7 +10,7 @@ import dev.praetor.state.snapshot.RecordType;
 import java.util.List;
 
 /** The federation state table and command. */
-public final class FederationModule {
+public final class FederationStateModule {
 
     /** Writes or deletes a federation state. Returns {@code true}. The first release skips it, which is safe because that release does not expose federation states. */
     public static final CommandType FEDERATION_STATE = CommandType.of(
@@ -28,5 +28,5 @@ public final class FederationModule {
                     .withIndexRow()),
             List.of(FEDERATION_STATE));
 
-    private FederationModule() {}
+    private FederationStateModule() {}
 }

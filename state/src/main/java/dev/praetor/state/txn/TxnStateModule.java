@@ -7,7 +7,7 @@ import dev.praetor.state.schema.StateModule;
 import java.util.List;
 
 /** The transaction command, which writes to the tables of other modules. */
-public final class TxnModule {
+public final class TxnStateModule {
 
     /** Applies a transaction. Returns a {@link dev.praetor.model.txn.TxnResponse}, even if operations failed. */
     public static final CommandType TXN =
@@ -15,5 +15,5 @@ public final class TxnModule {
 
     public static final StateModule MODULE = new StateModule(List.of(), List.of(TXN));
 
-    private TxnModule() {}
+    private TxnStateModule() {}
 }

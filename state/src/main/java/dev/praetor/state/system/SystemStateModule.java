@@ -12,7 +12,7 @@ import dev.praetor.state.table.Transaction;
 import java.util.List;
 
 /** The tables and commands that belong to no single feature. */
-public final class SystemModule {
+public final class SystemStateModule {
 
     /** Writes or deletes a system metadata entry. Returns nothing. The first release skips it, which is safe because no client response there depends on these entries. */
     public static final CommandType SYSTEM_METADATA = CommandType.of(
@@ -34,14 +34,14 @@ public final class SystemModule {
             63,
             Feature.BASELINE,
             RestoreRequestCodec.INSTANCE,
-            SystemModule::rejectRestore,
+            SystemStateModule::rejectRestore,
             "raft.fsm.restore");
 
     public static final StateModule MODULE = new StateModule(
             List.of(TableDescriptor.internal(SystemTables.COUNTERS), TableDescriptor.internal(KeptTables.KEPT)),
             List.of(SYSTEM_METADATA, RESTORE));
 
-    private SystemModule() {}
+    private SystemStateModule() {}
 
     private static Object rejectRestore(Record request, Transaction transaction) {
         throw new IllegalArgumentException("a restore is not applied within a transaction");

@@ -9,7 +9,7 @@ import dev.praetor.state.snapshot.RecordType;
 import java.util.List;
 
 /** The autopilot configuration table and command. */
-public final class AutopilotModule {
+public final class AutopilotStateModule {
 
     /** Replaces the autopilot settings. Returns a {@link Boolean} for {@code cas}, otherwise nothing. */
     public static final CommandType AUTOPILOT = CommandType.of(
@@ -23,5 +23,5 @@ public final class AutopilotModule {
     public static final StateModule MODULE = new StateModule(
             List.of(TableDescriptor.exported(AutopilotTable.AUTOPILOT, RecordType.AUTOPILOT)), List.of(AUTOPILOT));
 
-    private AutopilotModule() {}
+    private AutopilotStateModule() {}
 }
