@@ -1,8 +1,6 @@
 package dev.praetor.server.endpoint.internal;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.CatalogSummary;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptionsBuilder;
@@ -24,7 +22,6 @@ public final class InternalCatalogOverview implements ServiceMethod<DCSpecificRe
 
     @Override
     public Reply<RpcResponse<CatalogSummary>> call(DCSpecificRequest request, Permissions rights) {
-        rights.require(Resource.OPERATOR, Access.READ);
         return watches.read(
                 Read.listing(new SummarizeCatalog(), (summary, meta) -> summary),
                 QueryOptionsBuilder.from(request.options()).minQueryIndex(0).build());
