@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Defers syncing checks whose only change is their output, by several minutes or until another change. Guarded by the
- * lock of {@link AntiEntropy}.
+ * Defers syncing checks whose only change is their output, by several minutes or until another change. A check's
+ * first output is never deferred. Guarded by the lock of {@link AntiEntropy}.
  */
 final class DeferredOutputs {
 

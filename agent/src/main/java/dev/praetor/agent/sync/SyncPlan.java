@@ -118,7 +118,8 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
                             check.check(), known, service == null ? null : service.service())) {
                 differing.add(id);
             } else if (!check.check().output().equals(known.output())) {
-                (rules.mayWait().test(id) ? deferred : differing).add(id);
+                // The first output is sent at once. Without it, a check that starts critical would show no reason.
+                (!known.output().isEmpty() && rules.mayWait().test(id) ? deferred : differing).add(id);
             }
         }
 

@@ -228,6 +228,17 @@ class AntiEntropyTest {
     }
 
     @Test
+    void sendsTheFirstOutputAtOnce() {
+        start();
+        check("critical", "");
+        writes();
+        check("critical", "connection refused");
+        assertThat(writes()).containsExactly("+check x connection refused");
+        check("critical", "timeout");
+        assertThat(writes()).isEmpty();
+    }
+
+    @Test
     void defersOutputOnlyUpdates() {
         start();
         check("passing", "one");

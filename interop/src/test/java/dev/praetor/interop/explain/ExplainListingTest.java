@@ -41,11 +41,11 @@ final class ExplainListingTest {
         return agent.get("/v1/praetor/explain/listing?" + of).body();
     }
 
-    /** Runs the explanation's command in a shell, replacing the default address with the agent's. */
+    /** Runs the explanation's command in a shell that points at the agent. */
     private static void follow(String explanation, TestAgent agent) throws IOException, InterruptedException {
         Matcher command = COMMAND.matcher(explanation);
         assertThat(command.find()).as(explanation).isTrue();
-        String line = command.group(1).replaceAll("\\\\(.)", "$1").replace("http://127.0.0.1:8500", agent.url());
+        String line = command.group(1).replaceAll("\\\\(.)", "$1");
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", line).redirectErrorStream(true);
         shell.environment().putAll(agent.environment());
         shell.environment().merge("PATH", Executable.root().toString(), (path, root) -> root + ":" + path);

@@ -10,8 +10,8 @@ import dev.praetor.model.wire.Key;
  * @param name the service or node name; for an instance, its service; for a value, its key
  * @param node the node of an instance or session, otherwise empty
  * @param id the ID of a node, instance or session, otherwise empty
- * @param text an excerpt of a value, a service's matching tag, a node's address, or an instance's address and port;
- *     otherwise empty
+ * @param text an excerpt of a value unless it looks like a secret, a service's matching tags, a node's address, or an
+ *     instance's address and port; otherwise empty
  */
 @GoStruct("SearchMatch")
 public record SearchMatch(

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Searches the state for a string.
  *
- * @param text a substring of a name or value; ASCII letters match in any case
+ * @param text words and quoted phrases that must all occur, in any order; ASCII letters match in any case
  * @param in the categories to search, such as {@code keys}; empty for all
  * @param limit the maximum number of matches per response
  * @param after the {@link SearchAnswer#next} cursor of the previous response; empty at first

@@ -11,13 +11,17 @@ import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.tree.OrderedTree;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Searches service instances by ID, address, and address with port. The address defaults to the node's. */
+/**
+ * Searches service instances by ID, address, and address with port. The address defaults to the node's. Further words
+ * may name the service or node.
+ */
 final class InstanceRows implements Rows<ServiceInstance> {
 
     private final StateSnapshot state;
-    private final SearchText text;
+    private final SearchTerms terms;
     private final Authorizer authorizer;
 
     /** The last node looked up, cached because instances are sorted by node. */
@@ -25,9 +29,9 @@ final class InstanceRows implements Rows<ServiceInstance> {
 
     private String nodeName = "";
 
-    InstanceRows(StateSnapshot state, SearchText text, Authorizer authorizer) {
+    InstanceRows(StateSnapshot state, SearchTerms terms, Authorizer authorizer) {
         this.state = state;
-        this.text = text;
+        this.terms = terms;
         this.authorizer = authorizer;
     }
 
@@ -50,10 +54,14 @@ final class InstanceRows implements Rows<ServiceInstance> {
     @Override
     public @Nullable MatchQuality fit(byte[] key, ServiceInstance instance) {
         String address = address(instance);
-        MatchQuality ofAddress = text.fit(address);
-        MatchQuality ofBoth =
-                ofAddress == MatchQuality.EQUAL ? ofAddress : text.fit(withPort(address, instance.service()));
-        return MatchQuality.better(text.fit(instance.service().id()), MatchQuality.better(ofAddress, ofBoth));
+        return terms.match(
+                List.of(
+                        SearchField.name(instance.service().id()),
+                        SearchField.name(address),
+                        SearchField.name(withPort(address, instance.service()))),
+                terms.size() == 1
+                        ? List.of()
+                        : List.of(SearchField.name(instance.service().service()), SearchField.name(instance.node())));
     }
 
     private String address(ServiceInstance instance) {

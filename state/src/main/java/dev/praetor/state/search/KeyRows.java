@@ -5,10 +5,11 @@ import dev.praetor.model.search.SearchMatch;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.kv.KeyTables;
 import dev.praetor.state.tree.OrderedTree;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Keys, by their whole path. */
-record KeyRows(StateSnapshot state, SearchText text, VisibleKeys visible) implements Rows<DirEntry> {
+record KeyRows(StateSnapshot state, SearchTerms terms, VisibleKeys visible) implements Rows<DirEntry> {
 
     @Override
     public OrderedTree<DirEntry> tree() {
@@ -23,8 +24,7 @@ record KeyRows(StateSnapshot state, SearchText text, VisibleKeys visible) implem
     /** Reads only the row key, to avoid loading millions of entries from memory. */
     @Override
     public @Nullable MatchQuality fit(byte[] key, DirEntry entry) {
-        int start = VisibleKeys.nameStart();
-        return text.fit(key, start, text.find(key, start));
+        return terms.match(List.of(SearchField.key(key)));
     }
 
     @Override

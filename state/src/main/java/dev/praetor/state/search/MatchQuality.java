@@ -11,7 +11,9 @@ enum MatchQuality {
     /** A match at the start of a word. */
     WORD,
     /** A match anywhere else. */
-    INSIDE;
+    INSIDE,
+    /** A match with a typo. */
+    APPROXIMATE;
 
     /** Returns the better of two; {@code null} means no match. */
     static @Nullable MatchQuality better(@Nullable MatchQuality one, @Nullable MatchQuality other) {

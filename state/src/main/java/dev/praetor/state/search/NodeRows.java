@@ -8,10 +8,11 @@ import dev.praetor.model.search.SearchMatch;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.tree.OrderedTree;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Nodes, by name, address and ID. */
-record NodeRows(StateSnapshot state, SearchText text, Authorizer rights) implements Rows<Node> {
+record NodeRows(StateSnapshot state, SearchTerms terms, Authorizer rights) implements Rows<Node> {
 
     @Override
     public OrderedTree<Node> tree() {
@@ -25,8 +26,8 @@ record NodeRows(StateSnapshot state, SearchText text, Authorizer rights) impleme
 
     @Override
     public @Nullable MatchQuality fit(byte[] key, Node node) {
-        return MatchQuality.better(
-                text.fit(node.node()), MatchQuality.better(text.fit(node.address()), text.fit(node.id())));
+        return terms.match(
+                List.of(SearchField.name(node.node()), SearchField.name(node.address()), SearchField.name(node.id())));
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scans a bounded part of one snapshot for a string. It examines only visible rows and stops only at one, because the
+ * Scans a bounded part of one snapshot for the terms of a query. It examines only visible rows and stops only at one, because the
  * cursor is returned to the caller. Single use; not thread-safe.
  */
 public final class Search {
@@ -31,7 +31,14 @@ public final class Search {
      * @param rows the number of rows
      * @param valueBytes the total size of values
      */
-    public record Bounds(int rows, long valueBytes) {}
+    public record Bounds(int rows, long valueBytes) {
+
+        /** Scales the limits down for a query with several terms, each of which scans the rows again. */
+        public Bounds dividedAmongTerms(SearchQuery query) {
+            int terms = new SearchTerms(query.text()).size();
+            return new Bounds(Math.ceilDiv(rows, terms), Math.ceilDiv(valueBytes, terms));
+        }
+    }
 
     /**
      * The result of a search.
@@ -94,14 +101,14 @@ public final class Search {
     }
 
     private @Nullable ScanPosition scan(SearchCategory kind) {
-        SearchText text = new SearchText(query.text());
+        SearchTerms terms = new SearchTerms(query.text());
         return switch (kind) {
-            case SERVICE -> scan(kind, new ServiceRows(state, text, authorizer));
-            case NODE -> scan(kind, new NodeRows(state, text, authorizer));
-            case INSTANCE -> scan(kind, new InstanceRows(state, text, authorizer));
-            case SESSION -> scan(kind, new SessionRows(state, text, authorizer));
-            case KEY -> scan(kind, new KeyRows(state, text, visibleKeys()));
-            case VALUE -> scan(kind, new ValueRows(state, text, visibleKeys()));
+            case SERVICE -> scan(kind, new ServiceRows(state, terms, authorizer));
+            case NODE -> scan(kind, new NodeRows(state, terms, authorizer));
+            case INSTANCE -> scan(kind, new InstanceRows(state, terms, authorizer));
+            case SESSION -> scan(kind, new SessionRows(state, terms, authorizer));
+            case KEY -> scan(kind, new KeyRows(state, terms, visibleKeys()));
+            case VALUE -> scan(kind, new ValueRows(state, terms, visibleKeys()));
         };
     }
 

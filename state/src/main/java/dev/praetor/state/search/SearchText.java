@@ -32,8 +32,12 @@ final class SearchText {
     /** Returns the quality of the match, or {@code null} if there is none. */
     @Nullable
     MatchQuality fit(String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return fit(bytes, 0, find(bytes, 0));
+        return fit(SearchField.name(text));
+    }
+
+    @Nullable
+    MatchQuality fit(SearchField field) {
+        return fit(field.bytes(), field.from(), find(field.bytes(), field.from()));
     }
 
     /**
@@ -42,8 +46,7 @@ final class SearchText {
      * @param from the start offset
      * @param place the result of {@link #find}
      */
-    @Nullable
-    MatchQuality fit(byte[] in, int from, int place) {
+    private @Nullable MatchQuality fit(byte[] in, int from, int place) {
         if (place < 0) {
             return null;
         }

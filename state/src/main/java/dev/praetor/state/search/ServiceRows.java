@@ -11,6 +11,8 @@ import dev.praetor.state.catalog.ServiceSummary;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.tree.Cursor;
 import dev.praetor.state.tree.OrderedTree;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  * Searches services by name and tag. As in the catalog's list, a service and its tags are visible only through
  * instances on visible nodes.
  */
-record ServiceRows(StateSnapshot state, SearchText text, Authorizer rights, boolean allNodes)
+record ServiceRows(StateSnapshot state, SearchTerms terms, Authorizer rights, boolean allNodes)
         implements Rows<ServiceSummary> {
 
-    ServiceRows(StateSnapshot state, SearchText text, Authorizer rights) {
-        this(state, text, rights, rights.allowsAll(Resource.NODE, Access.READ));
+    ServiceRows(StateSnapshot state, SearchTerms terms, Authorizer rights) {
+        this(state, terms, rights, rights.allowsAll(Resource.NODE, Access.READ));
     }
 
     @Override
@@ -44,27 +46,15 @@ record ServiceRows(StateSnapshot state, SearchText text, Authorizer rights, bool
 
     @Override
     public @Nullable MatchQuality fit(byte[] key, ServiceSummary service) {
-        MatchQuality best = text.fit(service.name());
-        for (String tag : tags(service)) {
-            best = MatchQuality.better(best, text.fit(tag));
-        }
-        return best;
+        List<SearchField> fields = new ArrayList<>();
+        fields.add(SearchField.name(service.name()));
+        tags(service).forEach(tag -> fields.add(SearchField.name(tag)));
+        return terms.match(fields);
     }
 
-    /** A service whose name fits needs no tag to explain why it was found. */
     @Override
     public SearchMatch match(ServiceSummary service) {
-        String found = "";
-        MatchQuality best = text.fit(service.name());
-        if (best == null) {
-            for (String tag : tags(service)) {
-                MatchQuality fit = text.fit(tag);
-                if (fit != null && (best == null || fit.compareTo(best) < 0)) {
-                    found = tag;
-                    best = fit;
-                }
-            }
-        }
+        String found = String.join(", ", terms.matchingTags(service.name(), tags(service)));
         return new SearchMatch(SearchCategory.SERVICE.text(), service.name(), "", "", found);
     }
 

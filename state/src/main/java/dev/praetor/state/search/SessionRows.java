@@ -8,10 +8,11 @@ import dev.praetor.model.session.Session;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.session.SessionTables;
 import dev.praetor.state.tree.OrderedTree;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Sessions, by ID and name. */
-record SessionRows(StateSnapshot state, SearchText text, Authorizer rights) implements Rows<Session> {
+record SessionRows(StateSnapshot state, SearchTerms terms, Authorizer rights) implements Rows<Session> {
 
     @Override
     public OrderedTree<Session> tree() {
@@ -25,7 +26,7 @@ record SessionRows(StateSnapshot state, SearchText text, Authorizer rights) impl
 
     @Override
     public @Nullable MatchQuality fit(byte[] key, Session session) {
-        return MatchQuality.better(text.fit(session.id()), text.fit(session.name()));
+        return terms.match(List.of(SearchField.name(session.id()), SearchField.name(session.name())));
     }
 
     @Override

@@ -5,10 +5,11 @@ import dev.praetor.model.search.SearchMatch;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.kv.KeyTables;
 import dev.praetor.state.tree.OrderedTree;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Values that are UTF-8. */
-record ValueRows(StateSnapshot state, SearchText text, VisibleKeys visible) implements Rows<DirEntry> {
+/** Values that are UTF-8. With several words, some may be in the key instead. */
+record ValueRows(StateSnapshot state, SearchTerms terms, VisibleKeys visible) implements Rows<DirEntry> {
 
     private static final byte[] NONE = {};
 
@@ -34,14 +35,15 @@ record ValueRows(StateSnapshot state, SearchText text, VisibleKeys visible) impl
     @Override
     public @Nullable MatchQuality fit(byte[] key, DirEntry entry) {
         byte[] value = value(entry);
-        int place = text.find(value, 0);
-        return place >= 0 && Excerpt.isText(value) ? text.fit(value, 0, place) : null;
+        MatchQuality quality = terms.match(List.of(SearchField.value(value)), List.of(SearchField.key(key)));
+        return quality != null && Excerpt.isText(value) ? quality : null;
     }
 
     @Override
     public SearchMatch match(DirEntry entry) {
         byte[] value = value(entry);
-        return new SearchMatch(
-                SearchCategory.VALUE.text(), entry.key().utf8(), "", "", Excerpt.of(value, text.find(value, 0)));
+        String key = entry.key().utf8();
+        String excerpt = SecretValues.looksSecret(key, value) ? "" : Excerpt.of(value, terms.find(value));
+        return new SearchMatch(SearchCategory.VALUE.text(), key, "", "", excerpt);
     }
 }

@@ -14,6 +14,7 @@ import dev.praetor.state.catalog.ListNodes;
 import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.session.ListSessions;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -39,12 +40,56 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer rights) {
     private record Match(MatchQuality fit, String name) {}
 
     private List<Match> matches(String name, String... texts) {
-        return Stream.of(texts)
-                .map(each -> fit(text, each))
+        return matches(name, List.of(texts), true, List.of());
+    }
+
+    private List<Match> matches(String name, List<String> texts, boolean typos, List<String> context) {
+        List<String> words = List.of(text.split(" ", -1));
+        List<MatchQuality> qualities = new ArrayList<>();
+        for (String word : words) {
+            qualities.add(MatchQuality.better(best(word, texts, typos), best(word, context, true)));
+        }
+        if (qualities.contains(null) || words.stream().allMatch(word -> best(word, texts, typos) == null)) {
+            return List.of();
+        }
+        if (words.size() == 1) {
+            return List.of(new Match(best(text, texts, typos), name));
+        }
+        qualities.add(MatchQuality.WORD);
+        return List.of(new Match(MatchQuality.better(Collections.max(qualities), best(text, texts, false)), name));
+    }
+
+    private static @Nullable MatchQuality best(String word, List<String> texts, boolean typos) {
+        boolean approximate = typos
+                && word.matches("[A-Za-z_./-]{5,}")
+                && texts.stream().anyMatch(each -> occursWithTypo(word, each));
+        return texts.stream()
+                .map(each -> fit(word, each))
                 .filter(Objects::nonNull)
                 .min(Comparator.naturalOrder())
-                .map(fit -> List.of(new Match(fit, name)))
-                .orElse(List.of());
+                .orElse(approximate ? MatchQuality.APPROXIMATE : null);
+    }
+
+    /** Tries every variant of the word with one edit. */
+    static boolean occursWithTypo(String word, String text) {
+        String in = lower(text);
+        String lower = lower(word);
+        for (int i = 0; i < lower.length(); i++) {
+            String before = lower.substring(0, i);
+            String after = lower.substring(i + 1);
+            if (in.contains(before + after)
+                    || (!after.isEmpty()
+                            && in.contains(before + after.charAt(0) + lower.charAt(i) + after.substring(1)))) {
+                return true;
+            }
+            for (int at = 0; at < in.length(); at++) {
+                char any = in.charAt(at);
+                if (in.contains(before + any + after) || in.contains(before + any + lower.substring(i))) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private List<Match> services() {
@@ -87,9 +132,12 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer rights) {
             String address = each.serviceAddress().isEmpty() ? each.address() : each.serviceAddress();
             found.addAll(matches(
                     "instance " + each.serviceName() + " " + each.node() + " " + each.serviceId(),
-                    each.serviceId(),
-                    address,
-                    address + (each.servicePort() == 0 ? "" : ":" + each.servicePort())));
+                    List.of(
+                            each.serviceId(),
+                            address,
+                            address + (each.servicePort() == 0 ? "" : ":" + each.servicePort())),
+                    true,
+                    List.of(each.serviceName(), each.node())));
         }
         return found;
     }
@@ -120,11 +168,12 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer rights) {
     private List<Match> values() {
         return visibleEntries().stream()
                 .filter(entry -> entry.value() != null)
-                .flatMap(
-                        entry -> matches(
-                                "value " + entry.key(),
-                                Objects.requireNonNull(entry.value()).utf8())
-                                .stream())
+                .flatMap(entry -> matches(
+                        "value " + entry.key(),
+                        List.of(Objects.requireNonNull(entry.value()).utf8()),
+                        false,
+                        List.of(entry.key().utf8()))
+                        .stream())
                 .toList();
     }
 

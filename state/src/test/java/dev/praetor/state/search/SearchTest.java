@@ -40,6 +40,10 @@ class SearchTest {
             "/b",
             "beta",
             "lead",
+            "v1 web",
+            "b a",
+            "web beta",
+            "aplha",
             "nothing");
     private static final Search.Bounds WIDE = new Search.Bounds(1_000, 1_000);
 
@@ -172,6 +176,40 @@ class SearchTest {
                         .matches())
                 .extracting(SearchMatch::text)
                 .containsExactly("…" + "é".repeat(29) + " colour " + "ü".repeat(43) + "…", "a colour");
+    }
+
+    private static List<String> search(Machine machine, String text) {
+        Search.Result result =
+                Search.run(machine.snapshot(), question(text, 10, ""), Authorizer.everything(), Access.READ, WIDE);
+        return Objects.requireNonNull(result.answer().matches()).stream()
+                .map(match -> (told(match) + " " + match.text()).strip())
+                .toList();
+    }
+
+    @Test
+    void findsWordsInAnyOrderAndRanksTyposLast() {
+        Machine machine = new Machine();
+        machine.key("set", "config/payment-api/settings", "x");
+        machine.key("set", "config/payments-api/settings", "pool size");
+        machine.key("set", "config/search/settings", "size of the pool");
+        assertThat(search(machine, " settings  payments-api"))
+                .containsExactly("key config/payments-api/settings", "key config/payment-api/settings");
+        assertThat(search(machine, "serach pool")).containsExactly("value config/search/settings size of the pool");
+        assertThat(search(machine, "pool size")).hasSize(2);
+        assertThat(search(machine, "\"pool size\"")).containsExactly("value config/payments-api/settings pool size");
+        assertThat(search(machine, "\"serach\"")).isEmpty();
+        assertThat(search(machine, "s e t t i n g s")).hasSizeGreaterThan(2);
+        assertThat(search(machine, "s e t t i n g s s"))
+                .as("nine words are one phrase")
+                .isEmpty();
+    }
+
+    @Test
+    void omitsTheExcerptOfASecret() {
+        Machine machine = new Machine();
+        machine.key("set", "db/password", "hunter2");
+        machine.key("set", "db/settings", "password = " + "x".repeat(100) + "hunter2");
+        assertThat(search(machine, "hunter")).containsExactly("value db/password", "value db/settings");
     }
 
     @Test

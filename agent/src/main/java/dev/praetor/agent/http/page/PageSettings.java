@@ -26,6 +26,7 @@ final class PageSettings {
         text(out, "datacenter", agent.node().datacenter());
         text(out, "primaryDatacenter", agent.node().primaryDatacenter());
         text(out, "node", agent.node().name());
+        text(out, "dnsDomain", agent.dns().domain());
         text(out, "version", Version.RELEASE);
         text(out, "praetorVersion", Build.current().version());
         text(out, "praetorCommit", Build.current().commit());

@@ -8,6 +8,7 @@ import dev.praetor.server.endpoint.session.SessionRules;
 final class CheckRemedies {
 
     private static final String NODE_MAINTENANCE = "_node_maintenance";
+    private static final String SERVICE_MAINTENANCE = "_service_maintenance:";
 
     private CheckRemedies() {}
 
@@ -25,13 +26,18 @@ final class CheckRemedies {
             return "The agent on node " + node + " runs this check but is not responding. See the node's "
                     + SessionRules.SERF_HEALTH + " check first.";
         }
+        if (check.type().isEmpty()
+                && (check.checkId().equals(NODE_MAINTENANCE) || check.checkId().startsWith(SERVICE_MAINTENANCE))) {
+            return "Maintenance mode was enabled in the catalog. To disable it, use the web UI or remove this check"
+                    + " through /v1/catalog/deregister.";
+        }
         return switch (check.type()) {
             case "maintenance" ->
                 "Maintenance mode is enabled. To disable it, run `praetor maint -disable"
                         + (check.checkId().equals(NODE_MAINTENANCE)
                                 ? ""
                                 : " -service=" + ShellWord.of(check.serviceId()))
-                        + "` on node " + node + ".";
+                        + RemoveCommand.TOKEN_FLAG + "` on node " + node + ".";
             case "ttl" ->
                 "The application must update this check before each TTL expires. Send PUT /v1/agent/check/pass/"
                         + check.checkId() + " to the agent on node " + node + ".";

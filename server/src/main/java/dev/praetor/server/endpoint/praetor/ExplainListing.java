@@ -76,7 +76,13 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
             rights.require(Resource.SERVICE, Access.READ, instance.service().service());
         }
         boolean hadAgent = CatalogReads.check(state, node.node(), SessionRules.SERF_HEALTH) != null;
-        Listed listed = new Listed(node.node(), instance == null ? null : instance.service(), member, hadAgent, left);
+        Listed listed = new Listed(
+                request.datacenter(),
+                node.node(),
+                instance == null ? null : instance.service(),
+                member,
+                hadAgent,
+                left);
         return new ListingExplanation(
                 node.node(),
                 instance == null ? "" : instance.service().id(),

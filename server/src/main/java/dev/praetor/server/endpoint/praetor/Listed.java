@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param untilForgotten the time until a failed agent is reaped
  */
 record Listed(
+        String datacenter,
         String node,
         @Nullable NodeService instance,
         @Nullable Member member,
@@ -73,7 +74,8 @@ record Listed(
             return new Removal(
                     Removal.FORCE_LEAVE,
                     "This marks the agent as left, which deregisters the node with its services and checks.",
-                    "praetor force-leave " + ShellWord.of(node));
+                    // The force-leave command reaches only the datacenter of the agent that receives it.
+                    RemoveCommand.of(datacenter, node, ""));
         }
         return deregister();
     }
@@ -81,8 +83,9 @@ record Listed(
     private Removal stop() {
         return new Removal(
                 Removal.AGENT,
-                "The agent on node " + node + " must leave the cluster. Run this command on that node.",
-                "praetor leave");
+                "The agent on node " + node + " in datacenter " + datacenter
+                        + " must leave the cluster. Run this command on that node.",
+                "praetor leave" + RemoveCommand.TOKEN_FLAG);
     }
 
     private Removal deregisterAtAgent(String id) {
@@ -92,14 +95,15 @@ record Listed(
                     "The agent on node " + node
                             + " will deregister the service. If the service is defined in a config file, remove it"
                             + " there too.",
-                    RemoveCommand.of(node, id));
+                    RemoveCommand.of(datacenter, node, id));
         }
         return new Removal(
                 Removal.AGENT,
                 "The agent on node " + node
+                        + " in datacenter " + datacenter
                         + " runs Consul, so run this command on that node. If the service is defined in a config file,"
                         + " remove it there too.",
-                "consul services deregister -id=" + ShellWord.of(id));
+                "consul services deregister -id=" + ShellWord.of(id) + RemoveCommand.TOKEN_FLAG);
     }
 
     private Removal deregister() {
@@ -108,6 +112,6 @@ record Listed(
                 isFailed()
                         ? "This removes the service from the catalog, and from the agent if it returns within a day."
                         : "Deregistering it from the catalog is enough.",
-                RemoveCommand.of(node, instance == null ? "" : instance.id()));
+                RemoveCommand.of(datacenter, node, instance == null ? "" : instance.id()));
     }
 }

@@ -46,7 +46,8 @@ public final class PraetorSearch implements ServiceMethod<SearchRequest, Indexed
     }
 
     private RpcResponse<IndexedSearchAnswer> answer(StateSnapshot state, SearchQuery question, Permissions rights) {
-        Search.Result result = Search.run(state, question, rights.authorizer(), ofKeys, WORK_LIMIT);
+        Search.Result result =
+                Search.run(state, question, rights.authorizer(), ofKeys, WORK_LIMIT.dividedAmongTerms(question));
         return Answers.own(new IndexedSearchAnswer(
                 result.answer(),
                 watches.metaSource().meta(state.index()).filteredByAcls(result.hidden() && rights.isNamed())));

@@ -2,24 +2,34 @@ package dev.praetor.server.endpoint.praetor;
 
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.server.endpoint.ShellWord;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** Builds commands that permanently remove a node or service and can be run from any machine. Pure. */
+/**
+ * Builds commands that permanently remove a node or service. They name the datacenter, so they can be sent to an agent
+ * in any datacenter, and they take the token and the agent's address from the environment. Pure.
+ */
 final class RemoveCommand {
+
+    /** Refers to the user's token without containing it. The CLI ignores the flag if the variable is empty. */
+    static final String TOKEN_FLAG = " -token=\"$CONSUL_HTTP_TOKEN\"";
 
     private RemoveCommand() {}
 
     /**
      * @param serviceId empty for the whole node, which only the HTTP API can remove
      */
-    static String of(String node, String serviceId) {
+    static String of(String datacenter, String node, String serviceId) {
         if (!serviceId.isEmpty()) {
-            return "praetor services deregister -node=" + ShellWord.of(node) + " -id=" + ShellWord.of(serviceId);
+            return "praetor services deregister -datacenter=" + ShellWord.of(datacenter) + " -node="
+                    + ShellWord.of(node) + " -id=" + ShellWord.of(serviceId) + TOKEN_FLAG;
         }
         JsonWriter json = new JsonWriter();
         json.any(Map.of("Node", node));
-        return "curl -X PUT -d " + ShellWord.of(new String(json.toByteArray(), StandardCharsets.UTF_8))
-                + " http://127.0.0.1:8500/v1/praetor/remove";
+        return "curl -X PUT -H \"X-Consul-Token: $CONSUL_HTTP_TOKEN\" -d "
+                + ShellWord.of(new String(json.toByteArray(), StandardCharsets.UTF_8))
+                + " \"${CONSUL_HTTP_ADDR:-127.0.0.1:8500}/v1/praetor/remove?dc="
+                + URLEncoder.encode(datacenter, StandardCharsets.UTF_8) + "\"";
     }
 }

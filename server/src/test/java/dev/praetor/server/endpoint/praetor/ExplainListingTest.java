@@ -28,18 +28,19 @@ class ExplainListingTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', nullValues = "-", textBlock = """
-        ALIVE  | node   | web    | re-registers anything         | agent       | praetor services deregister -node=n1 -id='a b'
+        ALIVE  | node   | web    | re-registers anything         | agent       | praetor services deregister -datacenter=dc2 -node=n1 -id='a b'
         ALIVE  | foreign | web   | re-registers anything         | agent       | consul services deregister -id='a b'
         ALIVE  | node   | -      | re-registers anything         | agent       | praetor leave
         ALIVE  | consul | consul | servers register themselves   | agent       | praetor leave
-        ALIVE  | consul | web    | re-registers anything         | agent       | praetor services deregister -node=n1 -id='a b'
-        FAILED | node   | web    | not responding                | catalog     | praetor services deregister -node=n1 -id='a b'
-        FAILED | node   | -      | not responding                | force-leave | praetor force-leave n1
-        LEFT   | node   | -      | about a minute                | catalog     | curl -X PUT -d '{"Node":"n1"}' http://127.0.0.1:8500/v1/praetor/remove
-        -      | -      | web    | until somebody deregisters it | catalog     | praetor services deregister -node=n1 -id='a b'
+        ALIVE  | consul | web    | re-registers anything         | agent       | praetor services deregister -datacenter=dc2 -node=n1 -id='a b'
+        FAILED | node   | web    | not responding                | catalog     | praetor services deregister -datacenter=dc2 -node=n1 -id='a b'
+        FAILED | node   | -      | not responding                | force-leave | curl -X PUT -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" -d '{"Node":"n1"}' "${CONSUL_HTTP_ADDR:-127.0.0.1:8500}/v1/praetor/remove?dc=dc2"
+        LEFT   | node   | -      | about a minute                | catalog     | curl -X PUT -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" -d '{"Node":"n1"}' "${CONSUL_HTTP_ADDR:-127.0.0.1:8500}/v1/praetor/remove?dc=dc2"
+        -      | -      | web    | until somebody deregisters it | catalog     | praetor services deregister -datacenter=dc2 -node=n1 -id='a b'
         """)
     void explainsHowToRemoveIt(String status, String role, String service, String reason, String by, String command) {
         Listed listed = new Listed(
+                "dc2",
                 "n1",
                 service == null
                         ? null
@@ -50,7 +51,8 @@ class ExplainListingTest {
         assertThat(listed.reason()).contains(reason).endsWith(".");
         Removal removal = listed.removal();
         assertThat(removal.by()).isEqualTo(by);
-        assertThat(removal.command()).isEqualTo(command);
+        assertThat(removal.command())
+                .isEqualTo(command.startsWith("curl") ? command : command + " -token=\"$CONSUL_HTTP_TOKEN\"");
         assertThat(removal.how()).endsWith(".");
     }
 }
