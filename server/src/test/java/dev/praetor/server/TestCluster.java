@@ -36,12 +36,17 @@ public final class TestCluster implements AutoCloseable {
     /** The ACL settings of the servers; to be set before they start. */
     public AclSettings acl = AclSettings.OFF;
 
+    /** The release that servers run. Set it before starting each server. */
+    public ServerRelease release = ServerRelease.CURRENT;
+
     private final Map<String, List<Runnable>> delayed = new HashMap<>();
 
     final RunToCompletion executor = new RunToCompletion();
     private final List<TestServer> servers = new ArrayList<>();
-    private final FakeCalls calls = new FakeCalls(port ->
-            servers.stream().filter(server -> server.port() == port).findFirst().map(server -> server.node.calls()));
+    private final FakeCalls calls = new FakeCalls(port -> servers.stream()
+            .filter(server -> server.port() == port && !server.isClosed())
+            .findFirst()
+            .map(server -> server.node.calls()));
 
     /** Creates a cluster with the given number of members, all stopped. */
     public TestCluster(int members) {

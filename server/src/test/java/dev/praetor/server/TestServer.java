@@ -44,6 +44,7 @@ public final class TestServer implements AutoCloseable {
     public final ManualTimers timers;
     public final ServerNode node;
     private final int port;
+    private boolean closed;
 
     /** Starts a standalone leader. */
     public TestServer() {
@@ -80,7 +81,12 @@ public final class TestServer implements AutoCloseable {
                         LeaderObserver.NONE,
                         cluster.links()),
                 (machine, listener) ->
-                        LocalConsensus.start(id, cluster.consensus, machine, listener, cluster.applyExecutor(id)));
+                        LocalConsensus.start(id, cluster.consensus, machine, listener, cluster.applyExecutor(id)),
+                cluster.release);
+    }
+
+    boolean isClosed() {
+        return closed;
     }
 
     int port() {
@@ -224,6 +230,7 @@ public final class TestServer implements AutoCloseable {
 
     @Override
     public void close() {
+        closed = true;
         node.close();
     }
 }

@@ -140,7 +140,7 @@ class RpcRateLimiterTest {
     void classifiesEveryMethod() {
         for (Method<?, ?> method : AllMethods.list()) {
             String name = method.name();
-            boolean exempt = name.matches("(Status|Operator|FederationState)\\..*");
+            boolean exempt = name.matches("(Status|Operator|FederationState)\\..*|Praetor.SupportedFeatures");
             boolean writes = name.matches(
                     ".*(Apply|Set|Delete|Clone|BootstrapTokens|Login|Logout|egister|Remove|RemovalDone|Update|Fire|Renew)");
             clock.advance(Duration.ofMinutes(1));

@@ -5,6 +5,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.Pool;
+import dev.praetor.server.feature.MissingFeaturesException;
 import dev.praetor.server.members.RaftClusters;
 import dev.praetor.server.members.ServerMember;
 import java.util.function.Consumer;
@@ -51,11 +52,7 @@ final class RaftPeers {
                 ? "it belongs to a different Raft cluster"
                 : rule.refusal(server);
         if (!refusal.isEmpty()) {
-            LOG.atError()
-                    .addKeyValue("server", server.name())
-                    .addKeyValue("address", server.raftAddress())
-                    .addKeyValue("reason", refusal)
-                    .log("not adding Raft peer");
+            logRejected(server, refusal);
             done.accept(true);
             return;
         }
@@ -69,6 +66,14 @@ final class RaftPeers {
             return;
         }
         add(server, done);
+    }
+
+    private static void logRejected(ServerMember server, String reason) {
+        LOG.atError()
+                .addKeyValue("server", server.name())
+                .addKeyValue("address", server.raftAddress())
+                .addKeyValue("reason", reason)
+                .log("not adding Raft peer");
     }
 
     /** Returns the ID of a stale peer at the given address, or an empty string if there is none. */
@@ -104,7 +109,9 @@ final class RaftPeers {
         consensus
                 .addMember(new Member(server.id(), server.raftAddress(), false))
                 .whenDone(outcome -> {
-                    if (outcome instanceof Outcome.Failure<Void>(Throwable cause)) {
+                    if (outcome instanceof Outcome.Failure<Void>(MissingFeaturesException missing)) {
+                        logRejected(server, String.valueOf(missing.getMessage()));
+                    } else if (outcome instanceof Outcome.Failure<Void>(Throwable cause)) {
                         LOG.atError()
                                 .addKeyValue("server", server.name())
                                 .addKeyValue("error", String.valueOf(cause.getMessage()))

@@ -11,13 +11,15 @@ import dev.praetor.server.auth.remote.RemoteObserver;
 import dev.praetor.server.auth.remote.RemoteSettings;
 import dev.praetor.server.auth.remote.RemoteTokenResolver;
 import dev.praetor.server.auth.remote.SecondaryTokenResolver;
-import dev.praetor.server.leader.LeaderDuties;
+import dev.praetor.server.leader.LeaderDuty;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.route.Router;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,13 +54,16 @@ public final class Replication {
         this.status = new AclReplicationTracker(settings, clock);
     }
 
-    /** Adds the leader duties: replication in secondary datacenters, and reporting this datacenter's mesh gateways. */
-    public void addDuties(LeaderDuties duties) {
+    /**
+     * Passes the name and factory of each leader task to a consumer. The tasks replicate from the primary datacenter and
+     * report the local mesh gateways.
+     */
+    public void forEachLeaderTask(BiConsumer<String, Function<Executor, ? extends LeaderDuty>> tasks) {
         if (acl.enabled()) {
-            AclReplication.factories(tools, status).forEach(duties::add);
+            AclReplication.factories(tools, status).forEach(tasks);
         }
         if (!tools.settings().isHere()) {
-            duties.add(
+            tasks.accept(
                     "config_entry_replication",
                     executor -> new Replicator<>(
                             new ReplicatedConfigEntries(tools.settings().name(), tools.consensus()::snapshot),
@@ -66,7 +71,7 @@ public final class Replication {
                             acl.enabled(),
                             Pace::ofOthers,
                             RoundObserver.NONE));
-            duties.add(
+            tasks.accept(
                     "federation_state_replication",
                     executor -> new Replicator<>(
                             new ReplicatedFederationStates(tools.settings().name()),
@@ -75,7 +80,7 @@ public final class Replication {
                             Pace::ofOthers,
                             RoundObserver.NONE));
         }
-        duties.add("federation_state_sync", executor -> new FederationStateSync(tools.on(executor), primary::others));
+        tasks.accept("federation_state_sync", executor -> new FederationStateSync(tools.on(executor), primary::others));
     }
 
     /**

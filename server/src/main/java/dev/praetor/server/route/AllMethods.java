@@ -1,5 +1,6 @@
 package dev.praetor.server.route;
 
+import dev.praetor.server.feature.FeatureMethods;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ public final class AllMethods {
                     CatalogMethods.class,
                     ConfigMethods.class,
                     CoordinateMethods.class,
+                    FeatureMethods.class,
                     FederationMethods.class,
                     HealthMethods.class,
                     IntentionMethods.class,

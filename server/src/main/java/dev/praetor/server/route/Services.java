@@ -63,10 +63,6 @@ public final class Services {
          * @param precondition runs before the permission check; throws {@link RpcException} if the method is unavailable
          */
         public <Q, R> Builder add(Method<Q, R> method, Runnable precondition, ServiceMethod<Q, R> service) {
-            if (AllMethods.find(method.name()) == null) {
-                throw new IllegalArgumentException(
-                        "the class that declares " + method.name() + " is missing from AllMethods");
-            }
             ServiceMethod<Q, R> enforcing = (request, permissions) -> {
                 precondition.run();
                 permissions.enforce(method.permissions(), request);
@@ -79,11 +75,16 @@ public final class Services {
         }
 
         /**
-         * Checks that every declared method has been added.
+         * Checks that the methods added so far are exactly those in {@link AllMethods}.
          *
-         * @throws IllegalStateException if any is missing
+         * @throws IllegalStateException if they differ
          */
-        public Builder requireComplete() {
+        public void requireDeclaredMethods() {
+            for (String name : methods.keySet()) {
+                if (AllMethods.find(name) == null) {
+                    throw new IllegalStateException("the class that declares " + name + " is missing from AllMethods");
+                }
+            }
             List<String> missing = AllMethods.list().stream()
                     .map(Method::name)
                     .filter(name -> !methods.containsKey(name))
@@ -92,7 +93,6 @@ public final class Services {
             if (!missing.isEmpty()) {
                 throw new IllegalStateException("declared methods have no implementation: " + missing);
             }
-            return this;
         }
 
         public Services build() {

@@ -37,7 +37,7 @@ class ServicesTest {
     @Test
     void reportsDeclaredMethodsWithoutAnImplementation() {
         Services.Builder builder = Services.builder().add(StatusMethods.PING, (_, _) -> unreachable());
-        assertThatThrownBy(builder::requireComplete)
+        assertThatThrownBy(builder::requireDeclaredMethods)
                 .hasMessageContaining("KVS.Apply")
                 .hasMessageNotContaining("Status.Ping");
     }
@@ -45,7 +45,7 @@ class ServicesTest {
     @Test
     void rejectsAMethodThatRateLimitsAndMetricsWouldMiss() {
         Method<Nothing, Nothing> unlisted = openMethod(PermissionRules.none());
-        assertThatThrownBy(() -> Services.builder().add(unlisted, (_, _) -> unreachable()))
+        assertThatThrownBy(Services.builder().add(unlisted, (_, _) -> unreachable())::requireDeclaredMethods)
                 .hasMessage("the class that declares Test.Open is missing from AllMethods");
     }
 

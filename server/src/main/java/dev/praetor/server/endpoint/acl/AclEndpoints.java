@@ -7,15 +7,12 @@ import dev.praetor.model.acl.ACLAuthMethodResponse;
 import dev.praetor.model.acl.ACLBindingRule;
 import dev.praetor.model.acl.ACLBindingRuleListResponse;
 import dev.praetor.model.acl.ACLBindingRuleResponse;
-import dev.praetor.server.auth.method.MethodTools;
 import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.replication.AclReplicationTracker;
 import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.AllMethods;
 import dev.praetor.server.route.Method;
-import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServiceMethod;
-import dev.praetor.server.route.Services;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
@@ -23,72 +20,44 @@ import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.GetAclRow;
 import dev.praetor.state.acl.ListAclRows;
 import java.util.List;
-import java.util.concurrent.Executor;
 
-/** Registers the ACL RPC methods. They all fail while ACLs are disabled. */
-public final class AclEndpoints {
+/** Registers the ACL RPC methods of a server that has ACLs enabled. */
+final class AclEndpoints {
 
-    private final Services.Builder services;
+    private final ModuleRegistry registry;
     private final AclTools tools;
     private final Watches watches;
     private final AclReplicationTracker status;
 
-    private AclEndpoints(Services.Builder services, AclTools tools, Watches watches, AclReplicationTracker status) {
-        this.services = services;
+    AclEndpoints(ModuleRegistry registry, AclTools tools, Watches watches, AclReplicationTracker status) {
+        this.registry = registry;
         this.tools = tools;
         this.watches = watches;
         this.status = status;
     }
 
-    /**
-     * Registers the methods.
-     *
-     * @param status the status of replication from the primary datacenter
-     * @param resetFile allows bootstrapping again
-     * @param methods the dependencies of auth methods
-     * @param blocking runs each task on its own thread, which may block for a long time
-     * @param datacenter the local datacenter
-     */
-    public static void register(
-            Services.Builder services,
-            AclTools tools,
-            Watches watches,
-            AclReplicationTracker status,
-            ResetFile resetFile,
-            MethodTools methods,
-            Executor blocking,
-            String datacenter) {
-        if (!tools.settings().enabled()) {
-            AllMethods.declaredIn(AclMethods.class).forEach(method -> refuse(services, method));
-            return;
-        }
-        AclEndpoints endpoints = new AclEndpoints(services, tools, watches, status);
+    void register(Validators validators, ResetFile resetFile, String datacenter) {
         TokenWriter tokens = new TokenWriter(tools);
-        Validators validators = new Validators(methods, blocking);
         Bootstrap bootstrap = new Bootstrap(tools, resetFile);
         Logins logins = new Logins(tools, validators, tokens, datacenter);
-        endpoints.add(AclMethods.BOOTSTRAP, (request, _) -> bootstrap.call(request));
-        endpoints.addForLogins(AclMethods.LOGIN, (request, _) -> logins.login(request));
-        endpoints.addForLogins(AclMethods.LOGOUT, (request, _) -> logins.logout(request));
-        endpoints.addTokens(tokens);
-        endpoints.addPolicies();
-        endpoints.addRoles();
-        endpoints.addOwnRights();
-        endpoints.addBindingRules(new BindingRuleWriter(tools, validators));
-        endpoints.addAuthMethods(new AuthMethodWriter(tools, validators));
-    }
-
-    private static <Q, R> void refuse(Services.Builder services, Method<Q, R> method) {
-        services.add(method, (_, _) -> Reply.failed(new RpcException("ACL support disabled")));
+        add(AclMethods.BOOTSTRAP, (request, _) -> bootstrap.call(request));
+        addForLogins(AclMethods.LOGIN, (request, _) -> logins.login(request));
+        addForLogins(AclMethods.LOGOUT, (request, _) -> logins.logout(request));
+        addTokens(tokens);
+        addPolicies();
+        addRoles();
+        addSelfQueries();
+        addBindingRules(new BindingRuleWriter(tools, validators));
+        addAuthMethods(new AuthMethodWriter(tools, validators));
     }
 
     private <Q, R> void add(Method<Q, R> method, ServiceMethod<Q, R> service) {
-        services.add(method, unshared(service));
+        registry.method(method, unshared(service));
     }
 
     /** Auth methods require token replication, because logins usually create local tokens. */
     private <Q, R> void addForLogins(Method<Q, R> method, ServiceMethod<Q, R> service) {
-        services.add(
+        registry.method(
                 method,
                 () -> tools.requireTokens("Token replication is required for auth methods to function"),
                 unshared(service));
@@ -130,7 +99,7 @@ public final class AclEndpoints {
         add(AclMethods.ROLE_DELETE, writer::delete);
     }
 
-    private void addOwnRights() {
+    private void addSelfQueries() {
         OwnPermissions own = new OwnPermissions(tools, watches.metaSource());
         add(AclMethods.POLICY_RESOLVE, (request, _) -> own.policies(request));
         add(AclMethods.ROLE_RESOLVE, (request, _) -> own.roles(request));

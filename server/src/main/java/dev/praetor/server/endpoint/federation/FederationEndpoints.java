@@ -15,10 +15,8 @@ import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.FederationMethods;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.Services;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.command.MessageType;
@@ -33,35 +31,21 @@ import java.util.TreeMap;
  * The federation state RPC methods. Any datacenter serves reads, and the primary handles writes (http-api.md rows 148
  * to 150). Thread-safe.
  */
-public final class FederationEndpoints {
+final class FederationEndpoints {
 
     private final Proposals proposals;
     private final Watches watches;
     private final Clock clock;
     private final boolean inPrimary;
 
-    private FederationEndpoints(Proposals proposals, Watches watches, Clock clock, boolean inPrimary) {
+    FederationEndpoints(Proposals proposals, Watches watches, Clock clock, boolean inPrimary) {
         this.proposals = proposals;
         this.watches = watches;
         this.clock = clock;
         this.inPrimary = inPrimary;
     }
 
-    /**
-     * Registers the methods.
-     *
-     * @param inPrimary whether this server is in the primary datacenter
-     */
-    public static void register(
-            Services.Builder services, Proposals proposals, Watches watches, Clock clock, boolean inPrimary) {
-        FederationEndpoints endpoints = new FederationEndpoints(proposals, watches, clock, inPrimary);
-        services.add(FederationMethods.APPLY, endpoints::apply);
-        services.add(FederationMethods.GET, endpoints::requireReplicated, endpoints::get);
-        services.add(FederationMethods.LIST, endpoints::requireReplicated, endpoints::list);
-        services.add(FederationMethods.LIST_MESH_GATEWAYS, endpoints::requireReplicated, endpoints::gateways);
-    }
-
-    private Reply<RpcResponse<Boolean>> apply(FederationStateRequest request, Permissions rights) {
+    Reply<RpcResponse<Boolean>> apply(FederationStateRequest request) {
         FederationState state = request.state();
         if (state == null || state.datacenter().isEmpty()) {
             throw new RpcException("invalid request: missing federation state datacenter");
@@ -86,22 +70,21 @@ public final class FederationEndpoints {
                 .map(_ -> Answers.own(true));
     }
 
-    private Reply<RpcResponse<FederationStateResponse>> get(FederationStateQuery request, Permissions rights) {
+    Reply<RpcResponse<FederationStateResponse>> get(FederationStateQuery request, Permissions rights) {
         return watches.read(
                 Read.row(new GetFederationState(request.datacenter()), FederationStateResponse::new)
                         .allowedBy(rights),
                 request.options());
     }
 
-    private Reply<RpcResponse<IndexedFederationStates>> list(DCSpecificRequest request, Permissions rights) {
+    Reply<RpcResponse<IndexedFederationStates>> list(DCSpecificRequest request, Permissions rights) {
         return watches.read(
                 Read.listing(new ListFederationStates(), IndexedFederationStates::new)
                         .allowedBy(rights),
                 request.options());
     }
 
-    private Reply<RpcResponse<DatacenterIndexedCheckServiceNodes>> gateways(
-            DCSpecificRequest request, Permissions rights) {
+    Reply<RpcResponse<DatacenterIndexedCheckServiceNodes>> gateways(DCSpecificRequest request, Permissions rights) {
         return watches.read(
                         Read.listing(new ListFederationStates(), IndexedFederationStates::new)
                                 .allowedBy(rights),
@@ -128,7 +111,7 @@ public final class FederationEndpoints {
      * A secondary datacenter has no states until it has replicated from the primary. The message is Consul's, although
      * it names a different cause.
      */
-    private void requireReplicated() {
+    void requireReplicated() {
         if (!inPrimary && proposals.state().table(FederationTables.STATES).lastChange() == 0) {
             throw new RpcException(
                     "Federation states are currently disabled until all servers in the datacenter support the feature");

@@ -57,7 +57,8 @@ public record OperatorAutopilotState(Autopilot autopilot) implements ServiceMeth
                         server.stats().lastContact(),
                         server.stats().lastTerm(),
                         server.stats().lastIndex()),
-                new AutopilotHealth(server.healthy(), GoTime.encode(server.stableSince())));
+                new AutopilotHealth(server.healthy(), GoTime.encode(server.stableSince())),
+                server.missingFeatures().isEmpty() ? null : server.missingFeatures());
     }
 
     private static String status(MemberStatus status) {

@@ -43,6 +43,7 @@ public record OperatorServerHealth(Autopilot autopilot)
                 server.stats().lastIndex(),
                 server.healthy(),
                 server.votes(),
-                GoTime.encode(server.stableSince()));
+                GoTime.encode(server.stableSince()),
+                server.missingFeatures().isEmpty() ? null : server.missingFeatures());
     }
 }

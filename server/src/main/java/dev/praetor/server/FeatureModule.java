@@ -1,0 +1,20 @@
+package dev.praetor.server;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.feature.FeatureGate;
+import dev.praetor.server.feature.FeatureMethods;
+import dev.praetor.server.module.ModuleRegistry;
+import dev.praetor.server.module.ServerContext;
+import dev.praetor.server.module.ServerModule;
+
+/** Reports the features that this server and the whole cluster support. */
+final class FeatureModule implements ServerModule {
+
+    @Override
+    public void register(ModuleRegistry registry, ServerContext context) {
+        FeatureGate gate = context.features();
+        registry.method(FeatureMethods.LIST, (_, _) -> gate.list().map(Answers::own));
+        registry.method(FeatureMethods.SUPPORTED, (_, _) -> Reply.of(Answers.own(gate.supported())));
+    }
+}

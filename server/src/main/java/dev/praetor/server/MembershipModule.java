@@ -1,0 +1,51 @@
+package dev.praetor.server;
+
+import dev.praetor.consensus.Consensus;
+import dev.praetor.server.leader.MemberReconciler;
+import dev.praetor.server.module.ModuleRegistry;
+import dev.praetor.server.module.ServerContext;
+import dev.praetor.server.module.ServerModule;
+import dev.praetor.server.raft.Bootstrap;
+import dev.praetor.server.raft.MissingCluster;
+
+/** Cluster membership: bootstrapping Raft, and reconciling gossip members with the catalog and Raft. */
+final class MembershipModule implements ServerModule {
+
+    @Override
+    public void register(ModuleRegistry registry, ServerContext context) {
+        ServerSettings settings = context.settings();
+        ServerTools tools = context.tools();
+        MemberReconciler reconciler = registry.leaderTask(
+                "member_reconcile",
+                executor -> new MemberReconciler(
+                        context.datacenter(),
+                        settings.nodeId(),
+                        context.consensus(),
+                        context.pools().lan(),
+                        tools.rule(),
+                        tools.duties(),
+                        tools.clock(),
+                        tools.timers(),
+                        executor,
+                        settings.timings().reconcile()));
+        context.pools().lanEvents().add(reconciler);
+        registry.onStart(() -> bootstrap(settings, tools, context.consensus()));
+    }
+
+    private static void bootstrap(ServerSettings settings, ServerTools tools, Consensus consensus) {
+        ServerLinks links = tools.links();
+        if (links == null) {
+            return;
+        }
+        if (!settings.bootstrap()) {
+            MissingCluster.of(settings, consensus, tools.pools().lan(), tools.timers())
+                    .begin();
+        }
+        if (settings.bootstrapExpect() >= 2) {
+            Bootstrap bootstrap = new Bootstrap(
+                    settings, consensus, tools.pools(), tools.rule(), links, tools.timers(), tools.leaderExecutor());
+            tools.pools().lanEvents().add(bootstrap);
+            bootstrap.look();
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package dev.praetor.server;
+
+import dev.praetor.consensus.Consensus;
+import dev.praetor.server.leader.LeaderDuties;
+import dev.praetor.server.leader.LeaderDuty;
+import dev.praetor.server.module.ModuleRegistry;
+import dev.praetor.server.route.Method;
+import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.route.Services;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/** Everything that a server's modules have registered. Modified only by the thread that starts the server. */
+final class Registrations implements ModuleRegistry {
+
+    private final Services.Builder services = Services.builder();
+    private final LeaderDuties leaderTasks;
+    private final List<Runnable> onStart = new ArrayList<>();
+    private final List<Runnable> beforeRaftStops = new ArrayList<>();
+    private final List<Runnable> afterRaftStops = new ArrayList<>();
+
+    Registrations(LeaderDuties leaderTasks) {
+        this.leaderTasks = leaderTasks;
+    }
+
+    @Override
+    public <Q, R> void method(Method<Q, R> method, Runnable precondition, ServiceMethod<Q, R> endpoint) {
+        services.add(method, precondition, endpoint);
+    }
+
+    @Override
+    public <T extends LeaderDuty> T leaderTask(String name, Function<Executor, T> factory) {
+        return leaderTasks.add(name, factory);
+    }
+
+    @Override
+    public void onStart(Runnable action) {
+        onStart.add(action);
+    }
+
+    @Override
+    public void beforeRaftStops(Runnable action) {
+        beforeRaftStops.add(action);
+    }
+
+    @Override
+    public void afterRaftStops(Runnable action) {
+        afterRaftStops.add(action);
+    }
+
+    /**
+     * @throws IllegalStateException unless the registered methods are exactly the declared ones
+     */
+    void requireDeclaredMethods() {
+        services.requireDeclaredMethods();
+    }
+
+    Services services() {
+        return services.build();
+    }
+
+    void start() {
+        onStart.forEach(Runnable::run);
+    }
+
+    /** Stops the modules and, between their two shutdown phases, Raft. */
+    void stop(Consensus consensus) {
+        beforeRaftStops.forEach(Runnable::run);
+        consensus.close();
+        afterRaftStops.forEach(Runnable::run);
+    }
+}

@@ -1,0 +1,145 @@
+package dev.praetor.server;
+
+import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.Leadership;
+import dev.praetor.server.auth.GuardedCalls;
+import dev.praetor.server.auth.StateTokenResolver;
+import dev.praetor.server.auth.StreamTokens;
+import dev.praetor.server.auth.TokenResolver;
+import dev.praetor.server.feature.FeatureGate;
+import dev.praetor.server.feature.GatedRouter;
+import dev.praetor.server.leader.AclInitializer;
+import dev.praetor.server.replication.Replication;
+import dev.praetor.server.route.CallTimes;
+import dev.praetor.server.route.LeaderHold;
+import dev.praetor.server.route.LeaderTokens;
+import dev.praetor.server.route.Placement;
+import dev.praetor.server.route.RemoteLeader;
+import dev.praetor.server.route.Router;
+import dev.praetor.server.route.ServerClient;
+import dev.praetor.server.route.ServerRouter;
+import dev.praetor.server.route.Services;
+import dev.praetor.server.route.StreamAdmission;
+import dev.praetor.server.snapshot.GuardedSnapshots;
+import dev.praetor.server.snapshot.LocalSnapshots;
+import dev.praetor.server.snapshot.RoutedSnapshots;
+import dev.praetor.server.snapshot.SnapshotClient;
+import dev.praetor.server.snapshot.SnapshotService;
+import dev.praetor.server.snapshot.SnapshotSettings;
+import dev.praetor.server.wan.DatacenterRoutes;
+import dev.praetor.server.watch.MetaSource;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
+import org.jspecify.annotations.Nullable;
+
+/** The path from a server's callers to its endpoints: forwarding, waiting for a leader, and token resolution. */
+final class RequestRouting implements AutoCloseable {
+
+    private final ServerSettings settings;
+    private final ServerTools tools;
+    private final Consensus consensus;
+    private final Replication replication;
+    private final @Nullable RemoteLeader leader;
+    private final LeaderHold hold;
+    private final Placement placement;
+    private final TokenResolver tokens;
+    private final GuardedCalls guard;
+    private final CallTimes times;
+    private final DatacenterRoutes datacenters;
+
+    RequestRouting(ServerSettings settings, ServerTools tools, Consensus consensus, Replication replication) {
+        this.settings = settings;
+        this.tools = tools;
+        this.consensus = consensus;
+        this.replication = replication;
+        ServerLinks links = tools.links();
+        ServerTimings timings = settings.timings();
+        leader = links == null ? null : new RemoteLeader(consensus, settings.nodeId(), links.servers());
+        hold = new LeaderHold(timings.rpcHold(), tools.timers(), tools.watchExecutor(), tools.random(), leader != null);
+        placement = new Placement(settings.datacenter(), hold);
+        tokens = settings.acl().enabled() ? createTokenResolver() : TokenResolver.OFF;
+        guard = new GuardedCalls(tokens, this::hasInitialTokens);
+        times = new CallTimes(
+                timings.rpcClient(), timings.rpcHold(), settings.watches().queryTimes());
+        datacenters = links == null
+                ? DatacenterRoutes.none(settings.datacenter())
+                : DatacenterRoutes.start(
+                        settings.datacenter(),
+                        tools.pools(),
+                        links,
+                        tools.timers(),
+                        tools.random(),
+                        times,
+                        token -> StateTokenResolver.isLocal(consensus.snapshot(), token));
+    }
+
+    private TokenResolver createTokenResolver() {
+        StateTokenResolver stored = new StateTokenResolver(
+                consensus::snapshot,
+                tools.clock(),
+                settings.datacenter(),
+                settings.acl().allowByDefault());
+        TokenResolver local = LeaderTokens.awaited(stored, tools.links(), leader, tools.timers());
+        return settings.acl().around().apply(replication.rights(local, tools.watchExecutor()));
+    }
+
+    private boolean hasInitialTokens() {
+        return settings.primary().isHere()
+                ? AclInitializer.isDone(consensus.snapshot(), settings.acl())
+                : replication.isPrepared();
+    }
+
+    /** Creates the router that delivers RPCs to these services or to another server. Call it once. */
+    Router createRouter(Services services, FeatureGate gate) {
+        ServerLinks links = tools.links();
+        ServerClient leaderClient = links == null || leader == null ? null : new ServerClient(links.calls(), leader);
+        Router router = new ServerRouter(services, placement, leaderClient, datacenters.calls(), times, guard);
+        return replication.router(new GatedRouter(router, gate, settings.datacenter()), datacenters.calls()::names);
+    }
+
+    /** Creates the service that saves and restores snapshots on this server or another. */
+    SnapshotService createSnapshotService(MetaSource meta) {
+        ServerLinks links = tools.links();
+        ThreadFactory threads =
+                Thread.ofPlatform().daemon().name("snapshot-", 0).factory();
+        Executor executor = task -> threads.newThread(task).start();
+        SnapshotService local = new LocalSnapshots(
+                consensus,
+                meta,
+                tools.clock(),
+                executor,
+                tools.leaderExecutor(),
+                SnapshotSettings.of(settings.dataDirectory()));
+        return new RoutedSnapshots(
+                placement,
+                new GuardedSnapshots(local, guard::rightsAtStart),
+                links == null || leader == null ? local : new SnapshotClient(leader, links.archives(), executor),
+                datacenter -> datacenters.snapshots(datacenter, executor));
+    }
+
+    StreamAdmission createStreamAdmission() {
+        return new StreamAdmission(placement, guard, new StreamTokens(tokens, tools.timers(), tools.watchExecutor()));
+    }
+
+    TokenResolver tokens() {
+        return tokens;
+    }
+
+    GuardedCalls guard() {
+        return guard;
+    }
+
+    DatacenterRoutes datacenters() {
+        return datacenters;
+    }
+
+    void onLeadership(Leadership leadership) {
+        hold.leadership(leadership);
+    }
+
+    @Override
+    public void close() {
+        datacenters.close();
+        hold.close();
+    }
+}

@@ -1,0 +1,40 @@
+package dev.praetor.server.endpoint.config;
+
+import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.server.leader.BootstrapConfigEntries;
+import dev.praetor.server.module.ModuleRegistry;
+import dev.praetor.server.module.ServerContext;
+import dev.praetor.server.module.ServerModule;
+import dev.praetor.server.route.ConfigMethods;
+import dev.praetor.server.route.RpcException;
+import dev.praetor.server.watch.Watches;
+
+/** Config entries: their methods, and the initial entries from the agent's configuration. */
+public final class ConfigModule implements ServerModule {
+
+    @Override
+    public void register(ModuleRegistry registry, ServerContext context) {
+        Watches watches = context.watches();
+        Proposals proposals = context.proposals();
+        registry.method(ConfigMethods.APPLY, () -> requirePrimary(context), new ConfigEntryApply(proposals));
+        registry.method(ConfigMethods.DELETE, () -> requirePrimary(context), new ConfigEntryDelete(proposals));
+        registry.method(ConfigMethods.GET, new ConfigEntryGet(watches));
+        registry.method(ConfigMethods.LIST, new ConfigEntryList(watches));
+        registry.method(ConfigMethods.LIST_ALL, new ConfigEntryListAll(watches));
+        if (context.isPrimaryDatacenter()) {
+            registry.leaderTask(
+                    "config_entry_bootstrap",
+                    _ -> new BootstrapConfigEntries(
+                            context.consensus(),
+                            context.datacenter(),
+                            context.settings().firstEntries()));
+        }
+    }
+
+    /** A secondary datacenter receives only exported-services writes; all others are forwarded to the primary. */
+    private static void requirePrimary(ServerContext context) {
+        if (!context.isPrimaryDatacenter()) {
+            throw new RpcException("exported-services writes must not target secondary datacenters.");
+        }
+    }
+}

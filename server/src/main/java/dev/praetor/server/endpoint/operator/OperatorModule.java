@@ -1,0 +1,71 @@
+package dev.praetor.server.endpoint.operator;
+
+import dev.praetor.consensus.Consensus;
+import dev.praetor.server.ServerLinks;
+import dev.praetor.server.autopilot.Autopilot;
+import dev.praetor.server.autopilot.ServerDirectory;
+import dev.praetor.server.autopilot.StatsSource;
+import dev.praetor.server.members.ForcedLeave;
+import dev.praetor.server.module.ModuleRegistry;
+import dev.praetor.server.module.ServerContext;
+import dev.praetor.server.module.ServerModule;
+import dev.praetor.server.route.OperatorMethods;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** Autopilot and the methods that operators use to manage the Raft cluster. */
+public final class OperatorModule implements ServerModule {
+
+    private @Nullable Autopilot autopilot;
+
+    @Override
+    public void register(ModuleRegistry registry, ServerContext context) {
+        Consensus consensus = context.consensus();
+        autopilot = registry.leaderTask("autopilot", executor -> createAutopilot(context, executor));
+        registry.onStart(autopilot::begin);
+        registry.beforeRaftStops(autopilot::close);
+        registry.method(
+                OperatorMethods.RAFT_GET_CONFIGURATION,
+                new OperatorRaftConfiguration(consensus, autopilot, context.nodeNames()));
+        registry.method(OperatorMethods.RAFT_REMOVE_PEER_BY_ID, OperatorRaftRemovePeer.byId(consensus));
+        registry.method(OperatorMethods.RAFT_REMOVE_PEER_BY_ADDRESS, OperatorRaftRemovePeer.byAddress(consensus));
+        registry.method(
+                OperatorMethods.TRANSFER_LEADER,
+                new OperatorTransferLeader(consensus, context.settings().nodeId()));
+        registry.method(OperatorMethods.AUTOPILOT_GET_CONFIGURATION, new OperatorAutopilotGetConfiguration(autopilot));
+        registry.method(
+                OperatorMethods.AUTOPILOT_SET_CONFIGURATION,
+                new OperatorAutopilotSetConfiguration(context.proposals()));
+        registry.method(OperatorMethods.SERVER_HEALTH, new OperatorServerHealth(autopilot));
+        registry.method(OperatorMethods.AUTOPILOT_STATE, new OperatorAutopilotState(autopilot));
+        registry.method(
+                OperatorMethods.USAGE,
+                new OperatorUsage(context.watches(), context.datacenter(), context.datacenters()));
+    }
+
+    /** Returns autopilot, which exists once the module is registered. */
+    public Autopilot autopilot() {
+        return Objects.requireNonNull(autopilot, "the operator module is not registered");
+    }
+
+    private static Autopilot createAutopilot(ServerContext context, Executor executor) {
+        ServerLinks links = context.tools().links();
+        ForcedLeave forcedLeave = new ForcedLeave(context.pools(), context.datacenter());
+        return new Autopilot(
+                context.datacenter(),
+                context.settings().nodeId(),
+                context.consensus(),
+                new ServerDirectory(
+                        context.pools().lan(),
+                        context.consensus(),
+                        context.datacenter(),
+                        context.tools().rule()),
+                links == null ? StatsSource.nobody() : StatsSource.over(links).withFeatures(context.features()),
+                name -> forcedLeave.everywhere(name, false).whenDone(_ -> {}),
+                context.settings().autopilot(),
+                context.clock(),
+                context.timers(),
+                executor);
+    }
+}

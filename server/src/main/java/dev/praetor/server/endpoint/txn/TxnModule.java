@@ -1,0 +1,25 @@
+package dev.praetor.server.endpoint.txn;
+
+import dev.praetor.server.endpoint.LockDelays;
+import dev.praetor.server.module.ModuleRegistry;
+import dev.praetor.server.module.ServerContext;
+import dev.praetor.server.module.ServerModule;
+import dev.praetor.server.route.TxnMethods;
+
+/** Transactions. */
+public final class TxnModule implements ServerModule {
+
+    private final LockDelays lockDelays;
+
+    public TxnModule(LockDelays lockDelays) {
+        this.lockDelays = lockDelays;
+    }
+
+    @Override
+    public void register(ModuleRegistry registry, ServerContext context) {
+        registry.method(TxnMethods.APPLY, new TxnApply(context.proposals(), lockDelays));
+        registry.method(
+                TxnMethods.READ,
+                new TxnRead(context.consensus(), context.watches().metaSource(), lockDelays));
+    }
+}

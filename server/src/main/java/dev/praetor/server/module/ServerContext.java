@@ -1,0 +1,62 @@
+package dev.praetor.server.module;
+
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.server.Pools;
+import dev.praetor.server.ServerSettings;
+import dev.praetor.server.ServerTools;
+import dev.praetor.server.auth.TokenResolver;
+import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.server.events.EventBroadcast;
+import dev.praetor.server.feature.FeatureGate;
+import dev.praetor.server.replication.Replication;
+import dev.praetor.server.route.DatacenterCalls;
+import dev.praetor.server.watch.Watches;
+import java.util.function.UnaryOperator;
+
+/**
+ * The parts of a running server that all modules share. Each is thread-safe.
+ *
+ * @param proposals writes client requests to the Raft log
+ * @param tokens resolves a token other than the caller's
+ * @param datacenters sends RPCs to other datacenters
+ * @param replication the link to the primary datacenter
+ * @param features reports which features the cluster supports
+ * @param events broadcasts events in the LAN pool
+ * @param nodeNames resolves a Raft peer's ID to its node name
+ */
+public record ServerContext(
+        ServerSettings settings,
+        ServerTools tools,
+        Consensus consensus,
+        Watches watches,
+        Proposals proposals,
+        TokenResolver tokens,
+        DatacenterCalls datacenters,
+        Replication replication,
+        FeatureGate features,
+        EventBroadcast events,
+        UnaryOperator<String> nodeNames) {
+
+    /** Returns the name of the local datacenter. */
+    public String datacenter() {
+        return settings.datacenter();
+    }
+
+    public boolean isPrimaryDatacenter() {
+        return settings.primary().isHere();
+    }
+
+    public Clock clock() {
+        return tools.clock();
+    }
+
+    public Timers timers() {
+        return tools.timers();
+    }
+
+    public Pools pools() {
+        return tools.pools();
+    }
+}
