@@ -8,6 +8,7 @@ import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.RaftStats;
 import dev.praetor.consensus.Submission;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import java.time.Duration;
@@ -22,16 +23,17 @@ record GatedConsensus(Consensus raft, FeatureGate gate) implements Consensus {
 
     @Override
     public Reply<Submission> apply(Command command, long expectedTerm) {
-        if (gate.isOpen(command.type().feature())) {
+        Feature feature = gate.isOpen(command.feature()) ? command.type().feature() : command.feature();
+        if (gate.isOpen(feature)) {
             return raft.apply(command, expectedTerm);
         }
         // As with any proposal, canceling the reply does not withdraw the command.
         PendingReply<Submission> reply = new PendingReply<>();
-        gate.open(command.type().feature(), expectedTerm).whenDone(outcome -> {
+        gate.open(feature, expectedTerm).whenDone(outcome -> {
             if (outcome instanceof Outcome.Failure<Void>(Throwable cause)) {
                 reply.succeed(new Submission.NotAccepted(String.valueOf(cause.getMessage())));
             } else {
-                Reply.done().then(_ -> raft.apply(command, expectedTerm)).whenDone(reply::complete);
+                Reply.done().then(_ -> apply(command, expectedTerm)).whenDone(reply::complete);
             }
         });
         return reply;
