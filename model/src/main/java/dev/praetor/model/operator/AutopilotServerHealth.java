@@ -31,34 +31,4 @@ public record AutopilotServerHealth(
         boolean healthy,
         boolean voter,
         Bytes stableSince,
-        @Addition @Nullable List<String> missingFeatures) {
-
-    public AutopilotServerHealth(
-            String id,
-            String name,
-            String address,
-            int serfStatus,
-            String version,
-            boolean leader,
-            Duration lastContact,
-            @Unsigned long lastTerm,
-            @Unsigned long lastIndex,
-            boolean healthy,
-            boolean voter,
-            Bytes stableSince) {
-        this(
-                id,
-                name,
-                address,
-                serfStatus,
-                version,
-                leader,
-                lastContact,
-                lastTerm,
-                lastIndex,
-                healthy,
-                voter,
-                stableSince,
-                null);
-    }
-}
+        @Addition @Nullable List<String> missingFeatures) {}

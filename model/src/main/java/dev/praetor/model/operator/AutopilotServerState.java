@@ -17,10 +17,4 @@ public record AutopilotServerState(
         String state,
         AutopilotServerStats stats,
         AutopilotHealth health,
-        @Addition @Nullable List<String> missingFeatures) {
-
-    public AutopilotServerState(
-            AutopilotServer server, String state, AutopilotServerStats stats, AutopilotHealth health) {
-        this(server, state, stats, health, null);
-    }
-}
+        @Addition @Nullable List<String> missingFeatures) {}

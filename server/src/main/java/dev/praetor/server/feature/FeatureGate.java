@@ -12,8 +12,8 @@ import dev.praetor.model.feature.Feature;
 import dev.praetor.model.feature.SupportedFeatures;
 import dev.praetor.server.route.RpcException;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
 import dev.praetor.state.feature.UsedFeatures;
+import dev.praetor.state.system.SystemStateModule;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -179,7 +179,7 @@ public final class FeatureGate {
     }
 
     private Reply<Void> record(Feature feature, long term) {
-        Command command = new Command(MessageType.SYSTEM_METADATA, UsedFeatures.firstUse(feature));
+        Command command = new Command(SystemStateModule.SYSTEM_METADATA, UsedFeatures.firstUse(feature));
         return raft.apply(command, term).then(submission -> {
             String error = Submission.fault(new Outcome.Success<>(submission));
             if (!error.isEmpty()) {

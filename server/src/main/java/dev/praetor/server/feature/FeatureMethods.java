@@ -7,6 +7,8 @@ import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.server.route.Method;
+import dev.praetor.server.route.MethodMetrics;
+import dev.praetor.server.route.PermissionRules;
 import dev.praetor.server.route.RateClass;
 import dev.praetor.server.route.Routing;
 import java.util.List;
@@ -18,7 +20,9 @@ public final class FeatureMethods {
     public static final Method<DCSpecificRequest, List<String>> LIST = new Method<>(
             "Praetor.Features",
             Feature.BASELINE,
+            PermissionRules.none(),
             RateClass.READ,
+            MethodMetrics.NONE,
             Routing.openRead(),
             DCSpecificRequestCodec.INSTANCE,
             Codecs.list(Codecs.STRING));
@@ -27,12 +31,12 @@ public final class FeatureMethods {
     public static final Method<DCSpecificRequest, SupportedFeatures> SUPPORTED = new Method<>(
             "Praetor.SupportedFeatures",
             Feature.BASELINE,
+            PermissionRules.none(),
             RateClass.EXEMPT,
+            MethodMetrics.NONE,
             Routing.open(_ -> ""),
             DCSpecificRequestCodec.INSTANCE,
             SupportedFeaturesCodec.INSTANCE);
-
-    public static final List<Method<?, ?>> ALL = List.of(LIST, SUPPORTED);
 
     private FeatureMethods() {}
 }

@@ -121,7 +121,7 @@ class FeatureGateTest {
 
     @Test
     void firstUseIsRecordedOnceAndBeforeTheCommands() {
-        long before = leader.snapshot().index();
+        long before = leader.stats().lastLogIndex();
         var writes = List.of(write("1"), write("2"), write("3"));
         deliverAll();
 

@@ -11,6 +11,7 @@ import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.request.KVSRequest;
 import dev.praetor.model.request.KVSRequestCodec;
 import dev.praetor.model.wire.Codecs;
+import dev.praetor.server.FakeGossip;
 import dev.praetor.server.ServerRelease;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
@@ -96,6 +97,12 @@ class MixedClusterTest {
         return servers.get(number);
     }
 
+    /** Starts or restarts a fourth server. Test servers gossip bootstrap mode, which would keep it out. */
+    private void join(ServerRelease release) {
+        run(3, release);
+        cluster.gossip.alive(FakeGossip.server("server-3", "3", 8303, Map.of()));
+    }
+
     private static List<String> features(TestServer server) {
         return server.call(FeatureMethods.LIST, DCSpecificRequestCodec.ZERO);
     }
@@ -144,7 +151,7 @@ class MixedClusterTest {
     @Test
     void nonVoterCounts() {
         TestServer leader = start(NEW, NEW, NEW);
-        run(3, OLD);
+        join(OLD);
         assertThat(leader.node.consensus().members()).contains(new Member("3", "127.0.0.1:8303", false));
         assertThat(features(leader)).isEmpty();
         assertThat(leader.start(PUT, REQUEST).error()).endsWith("requires an upgrade of server-3");
@@ -193,7 +200,7 @@ class MixedClusterTest {
     void admitsAServerOnlyOnceItSupportsTheUsedFeatures() {
         TestServer leader = start(NEWEST, NEWEST, NEWEST);
         leader.call(PUT, REQUEST);
-        run(3, OLD);
+        join(OLD);
         leader.pass(Duration.ofMinutes(2));
         assertThat(leader.node.consensus().members()).map(Member::id).doesNotContain("3");
         assertThat(health(leader, "3").missingFeatures()).containsExactly("widgets");
@@ -203,7 +210,7 @@ class MixedClusterTest {
                         .missingFeatures())
                 .containsExactly("widgets");
 
-        run(3, NEW);
+        join(NEW);
         assertThat(leader.node.consensus().members()).map(Member::id).contains("3");
         assertThat(health(leader, "3").missingFeatures()).isNull();
         assertThat(features(leader)).containsExactly("widgets");
