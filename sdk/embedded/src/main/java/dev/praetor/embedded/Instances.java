@@ -3,7 +3,7 @@ package dev.praetor.embedded;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.Tables;
+import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.table.Table;
 import java.util.List;
@@ -20,8 +20,8 @@ final class Instances {
     private Instances() {}
 
     static String of(StateSnapshot state) {
-        List<HealthCheck> checks = rows(state, Tables.CHECKS);
-        return rows(state, Tables.SERVICES).stream()
+        List<HealthCheck> checks = rows(state, CatalogTables.CHECKS);
+        return rows(state, CatalogTables.SERVICES).stream()
                 .map(instance -> line(instance, checks))
                 .collect(Collectors.joining("\n"));
     }

@@ -33,7 +33,7 @@ public final class CatalogTables {
             5,
             "services",
             Feature.BASELINE,
-            ServiceInstance.FORM,
+            ServiceInstance.CODEC,
             instance -> serviceKey(instance.node(), instance.service().id()),
             instance -> instance.service().raftIndex().modifyIndex());
 
@@ -83,7 +83,7 @@ public final class CatalogTables {
             7,
             "service_names",
             Feature.BASELINE,
-            ServiceSummary.FORM,
+            ServiceSummary.CODEC,
             summary -> summaryKey(summary.name()),
             summary -> 0);
 

@@ -7,7 +7,7 @@ import dev.praetor.state.table.RowCodec;
 /** A row of the services table: a service and its node name, as registered. */
 public record ServiceInstance(String node, NodeService service) {
 
-    static final RowCodec<ServiceInstance> FORM = RowCodec.of(
+    static final RowCodec<ServiceInstance> CODEC = RowCodec.of(
             (instance, out) -> {
                 out.string(instance.node);
                 NodeServiceCodec.INSTANCE.writeMsgpack(instance.service, out);

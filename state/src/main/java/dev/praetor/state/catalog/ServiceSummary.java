@@ -14,7 +14,7 @@ import java.util.Map;
  */
 public record ServiceSummary(String name, int instances, TagCounts tags) {
 
-    static final RowCodec<ServiceSummary> FORM = RowCodec.of(ServiceSummary::write, ServiceSummary::read);
+    static final RowCodec<ServiceSummary> CODEC = RowCodec.of(ServiceSummary::write, ServiceSummary::read);
 
     private static void write(ServiceSummary summary, MsgpackWriter out) {
         out.string(summary.name);

@@ -13,7 +13,7 @@ import dev.praetor.state.table.RowCodec;
  */
 public record KeptRecord(int type, Bytes key, Bytes value) {
 
-    static final RowCodec<KeptRecord> FORM = RowCodec.of(
+    static final RowCodec<KeptRecord> CODEC = RowCodec.of(
             (kept, out) -> {
                 out.int32(kept.type);
                 out.rawString(kept.key);

@@ -10,7 +10,7 @@ import java.util.List;
 public final class KeptTables {
 
     public static final Table<KeptRecord> KEPT =
-            new Table<>(13, "kept", Feature.BASELINE, KeptRecord.FORM, KeptTables::key, record -> 0);
+            new Table<>(13, "kept", Feature.BASELINE, KeptRecord.CODEC, KeptTables::key, record -> 0);
 
     private KeptTables() {}
 

@@ -35,7 +35,7 @@ public final class KeyTables {
             1,
             "tombstones",
             Feature.BASELINE,
-            Tombstone.FORM,
+            Tombstone.CODEC,
             tombstone -> rowKey(Scope.LOCAL, tombstone.key()),
             Tombstone::index);
 

@@ -13,13 +13,13 @@ public record RowRecords<R>(Table<R> table, RecordType type) implements RecordFo
     public void write(StateReader state, Sink sink) {
         Cursor<R> rows = state.table(table).rows().prefix(new byte[0]);
         while (rows.next()) {
-            sink.add(out -> table.form().write(rows.value(), out));
+            sink.add(out -> table.codec().write(rows.value(), out));
         }
     }
 
     @Override
     public boolean load(MsgpackReader in, Target target) {
-        R row = table.form().read(in);
+        R row = table.codec().read(in);
         target.observe(table.indexOf(row));
         target.tables().put(table, row);
         return true;

@@ -5,7 +5,7 @@ import dev.praetor.state.table.RowCodec;
 /** Links a session to a check that it depends on. */
 public record SessionCheck(String node, String checkId, String session) {
 
-    static final RowCodec<SessionCheck> FORM = RowCodec.of(
+    static final RowCodec<SessionCheck> CODEC = RowCodec.of(
             (check, out) -> {
                 out.string(check.node);
                 out.string(check.checkId);

@@ -25,7 +25,7 @@ public final class SessionTables {
             session -> new KeyBuilder().name(session.node()).text(session.id()).build());
 
     public static final Table<SessionCheck> SESSION_CHECKS =
-            new Table<>(3, "session_checks", Feature.BASELINE, SessionCheck.FORM, SessionTables::checkKey, check -> 0);
+            new Table<>(3, "session_checks", Feature.BASELINE, SessionCheck.CODEC, SessionTables::checkKey, check -> 0);
 
     private SessionTables() {}
 

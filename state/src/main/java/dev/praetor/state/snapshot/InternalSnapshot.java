@@ -89,11 +89,11 @@ public final class InternalSnapshot {
         header.string(prefix + version.table().name());
         header.uint64(version.lastChange());
         Frames.write(header.toByteArray(), out);
-        RowCodec<R> form = version.table().form();
+        RowCodec<R> codec = version.table().codec();
         MsgpackWriter frame = new MsgpackWriter(FRAME);
         Cursor<R> cursor = version.rows().prefix(new byte[0]);
         while (cursor.next()) {
-            form.write(cursor.value(), frame);
+            codec.write(cursor.value(), frame);
             if (frame.length() >= FRAME) {
                 Frames.write(frame.toByteArray(), out);
                 frame = new MsgpackWriter(FRAME);
@@ -182,11 +182,11 @@ public final class InternalSnapshot {
     private static <R> TableVersion<R> readTable(Table<R> table, @Unsigned long lastChange, InputStream in)
             throws IOException {
         TableEditor<R> editor = TableVersion.empty(table).edit();
-        RowCodec<R> form = table.form();
+        RowCodec<R> codec = table.codec();
         for (byte[] frame = Frames.read(in); frame.length > 0; frame = Frames.read(in)) {
             MsgpackReader rows = new MsgpackReader(frame);
             while (rows.position() < frame.length) {
-                editor.put(form.read(rows), lastChange);
+                editor.put(codec.read(rows), lastChange);
             }
         }
         editor.lastChange(lastChange);

@@ -21,7 +21,7 @@ public record Counter(String name, @Unsigned long value) {
     /** The index of the ACL bootstrap. Consul's index table uses the same name. */
     public static final String ACL_BOOTSTRAP = "acl-token-bootstrap";
 
-    static final RowCodec<Counter> FORM = RowCodec.of(
+    static final RowCodec<Counter> CODEC = RowCodec.of(
             (counter, out) -> {
                 out.string(counter.name);
                 out.uint64(counter.value);

@@ -6,7 +6,7 @@ import dev.praetor.state.table.RowCodec;
 /** Records that a subject was deleted. Its mark can be reaped once the floor is raised to cover it. */
 public record Extinction(@Unsigned long index, MarkKind kind, String name) {
 
-    static final RowCodec<Extinction> FORM = RowCodec.of(
+    static final RowCodec<Extinction> CODEC = RowCodec.of(
             (extinction, out) -> {
                 out.uint64(extinction.index);
                 out.string(extinction.kind.letter());

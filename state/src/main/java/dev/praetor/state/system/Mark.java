@@ -10,7 +10,7 @@ import dev.praetor.state.table.RowCodec;
  */
 public record Mark(MarkKind kind, String name, @Unsigned long index) {
 
-    static final RowCodec<Mark> FORM = RowCodec.of(
+    static final RowCodec<Mark> CODEC = RowCodec.of(
             (mark, out) -> {
                 out.string(mark.kind.letter());
                 out.string(mark.name);

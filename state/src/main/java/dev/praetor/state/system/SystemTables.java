@@ -15,17 +15,17 @@ public final class SystemTables {
                     8,
                     "marks",
                     Feature.BASELINE,
-                    Mark.FORM,
+                    Mark.CODEC,
                     mark -> markKey(Scope.LOCAL, mark.kind(), mark.name()),
                     Mark::index)
             .touching(SystemTables::markInterests);
 
     /** In the order of their indexes. */
     public static final Table<Extinction> EXTINCTIONS = new Table<>(
-            9, "extinctions", Feature.BASELINE, Extinction.FORM, SystemTables::extinctionKey, Extinction::index);
+            9, "extinctions", Feature.BASELINE, Extinction.CODEC, SystemTables::extinctionKey, Extinction::index);
 
     public static final Table<Counter> COUNTERS = new Table<>(
-            10, "counters", Feature.BASELINE, Counter.FORM, counter -> counterKey(counter.name()), Counter::value);
+            10, "counters", Feature.BASELINE, Counter.CODEC, counter -> counterKey(counter.name()), Counter::value);
 
     private SystemTables() {}
 

@@ -16,7 +16,7 @@ public final class Table<R> {
     private final int position;
     private final String name;
     private final Feature feature;
-    private final RowCodec<R> form;
+    private final RowCodec<R> codec;
     private final Function<R, byte[]> key;
     private final ToLongFunction<R> measure;
     private final List<Index<R>> indexes = new ArrayList<>();
@@ -27,20 +27,20 @@ public final class Table<R> {
      * @param position its position among all tables; a new table takes the next free one
      * @param name used in interests and, where applicable, in Consul's index table
      * @param feature the feature that a server must support to read this table from a Raft snapshot
-     * @param form the row encoding in Raft snapshots
+     * @param codec the row encoding in Raft snapshots
      * @param measure a row's modify index, which {@link dev.praetor.state.tree.OrderedTree#mark} aggregates
      */
     public Table(
             int position,
             String name,
             Feature feature,
-            RowCodec<R> form,
+            RowCodec<R> codec,
             Function<R, byte[]> key,
             ToLongFunction<R> measure) {
         this.position = position;
         this.name = name;
         this.feature = feature;
-        this.form = form;
+        this.codec = codec;
         this.key = key;
         this.measure = measure;
         this.allLocalRows = new Interest.Table(Scope.LOCAL, name);
@@ -86,8 +86,8 @@ public final class Table<R> {
     }
 
     /** Returns the row encoding in Raft snapshots. */
-    public RowCodec<R> form() {
-        return form;
+    public RowCodec<R> codec() {
+        return codec;
     }
 
     /** The index of a row, as far as rows of this table have one; else 0. */

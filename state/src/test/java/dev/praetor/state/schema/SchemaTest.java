@@ -84,7 +84,7 @@ class SchemaTest {
     }
 
     private static Table<Widgets.Widget> table(int position, String name) {
-        return new Table<>(position, name, Widgets.FEATURE, Widgets.TABLE.form(), _ -> new byte[1], _ -> 0);
+        return new Table<>(position, name, Widgets.FEATURE, Widgets.TABLE.codec(), _ -> new byte[1], _ -> 0);
     }
 
     private static CommandType command(int number) {

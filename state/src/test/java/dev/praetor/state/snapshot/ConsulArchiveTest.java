@@ -14,17 +14,22 @@ import dev.praetor.state.Applied;
 import dev.praetor.state.RandomCommands;
 import dev.praetor.state.StateMachine;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.Tables;
+import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.ListServices;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.MessageType;
 import dev.praetor.state.config.GetConfigEntry;
 import dev.praetor.state.config.ListConfigEntries;
+import dev.praetor.state.coordinate.CoordinateTables;
+import dev.praetor.state.federation.FederationTables;
 import dev.praetor.state.federation.GetFederationState;
 import dev.praetor.state.kv.GetKey;
+import dev.praetor.state.kv.KeyTables;
 import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.query.FindPreparedQuery;
+import dev.praetor.state.query.QueryTables;
+import dev.praetor.state.session.SessionTables;
 import dev.praetor.state.snapshot.archive.Variants;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -93,9 +98,9 @@ class ConsulArchiveTest {
         assertThat(flags).isNotNull();
         assertThat(flags.flags()).isEqualTo(-1);
         assertThat(flags.raftIndex().modifyIndex()).isEqualTo(43);
-        assertThat(state.table(Tables.SESSIONS).rows().size()).isEqualTo(3);
-        assertThat(state.table(Tables.SESSION_CHECKS).rows().size()).isPositive();
-        assertThat(state.table(Tables.COORDINATES).rows().size()).isEqualTo(4);
+        assertThat(state.table(SessionTables.SESSIONS).rows().size()).isEqualTo(3);
+        assertThat(state.table(SessionTables.SESSION_CHECKS).rows().size()).isPositive();
+        assertThat(state.table(CoordinateTables.COORDINATES).rows().size()).isEqualTo(4);
         assertThat(FindPreparedQuery.byName(state, "GEO-anything")).isNotNull();
         assertThat(new GetFederationState("dc1").run(state).value().meshGateways())
                 .hasSize(1);
@@ -121,17 +126,17 @@ class ConsulArchiveTest {
         restore(target, 1, first);
         assertThat(records(stateOf(target.snapshot()))).isEqualTo(records(first));
         for (var table : List.of(
-                Tables.KEYS,
-                Tables.TOMBSTONES,
-                Tables.SESSIONS,
-                Tables.SESSION_CHECKS,
-                Tables.NODES,
-                Tables.SERVICES,
-                Tables.CHECKS,
-                Tables.SERVICE_NAMES,
-                Tables.COORDINATES,
-                Tables.PREPARED_QUERIES,
-                Tables.FEDERATION_STATES)) {
+                KeyTables.KEYS,
+                KeyTables.TOMBSTONES,
+                SessionTables.SESSIONS,
+                SessionTables.SESSION_CHECKS,
+                CatalogTables.NODES,
+                CatalogTables.SERVICES,
+                CatalogTables.CHECKS,
+                CatalogTables.SERVICE_NAMES,
+                CoordinateTables.COORDINATES,
+                QueryTables.QUERIES,
+                FederationTables.STATES)) {
             assertThat(rows(target.snapshot(), table)).as(table.name()).isEqualTo(rows(source.snapshot(), table));
         }
     }
@@ -233,7 +238,7 @@ class ConsulArchiveTest {
         restore(machine, 1, Variants.stateOf(Variants.vector("full-1.21.4.snap")));
         List<Session> sessions = new ArrayList<>();
         machine.snapshot()
-                .table(Tables.SESSIONS)
+                .table(SessionTables.SESSIONS)
                 .rows()
                 .prefix(new byte[0])
                 .toList()

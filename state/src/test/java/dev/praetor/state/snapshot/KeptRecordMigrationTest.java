@@ -23,13 +23,17 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.Tables;
+import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.ApplyBootstrap;
+import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.config.GetConfigEntry;
+import dev.praetor.state.federation.FederationTables;
 import dev.praetor.state.federation.GetFederationState;
 import dev.praetor.state.kept.KeptRecord;
+import dev.praetor.state.kept.KeptTables;
 import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.query.FindPreparedQuery;
+import dev.praetor.state.query.QueryTables;
 import dev.praetor.state.table.Transaction;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -64,12 +68,12 @@ class KeptRecordMigrationTest {
         keep(old, RecordType.INDEX, index("acl-token-bootstrap", 7));
         keep(old, RecordType.INDEX, index("intentions", 3));
         StateSnapshot read = written(StateSnapshot.of(100, 0, RESTORED, old.freeze()));
-        assertThat(read.table(Tables.ACL_TOKENS).rows().first()).isEqualTo(token);
-        assertThat(read.table(Tables.ACL_POLICIES).rows().first()).isEqualTo(policy);
-        assertThat(read.table(Tables.ACL_TOKENS).lastChange()).isEqualTo(8);
-        assertThat(read.table(Tables.ACL_POLICIES).lastChange()).isEqualTo(RESTORED);
+        assertThat(read.table(AclTables.TOKENS).rows().first()).isEqualTo(token);
+        assertThat(read.table(AclTables.POLICIES).rows().first()).isEqualTo(policy);
+        assertThat(read.table(AclTables.TOKENS).lastChange()).isEqualTo(8);
+        assertThat(read.table(AclTables.POLICIES).lastChange()).isEqualTo(RESTORED);
         assertThat(ApplyBootstrap.resetIndex(read)).isEqualTo(7);
-        assertThat(read.table(Tables.KEPT).rows().size())
+        assertThat(read.table(KeptTables.KEPT).rows().size())
                 .as("what is not built yet")
                 .isEqualTo(1);
     }
@@ -87,8 +91,8 @@ class KeptRecordMigrationTest {
         keep(old, RecordType.INDEX, index("prepared-queries", 6));
         StateSnapshot read = written(StateSnapshot.of(100, 0, RESTORED, old.freeze()));
         assertThat(FindPreparedQuery.byName(read, "geo")).isEqualTo(query);
-        assertThat(read.table(Tables.PREPARED_QUERIES).lastChange()).isEqualTo(6);
-        assertThat(read.table(Tables.KEPT).rows().size()).isZero();
+        assertThat(read.table(QueryTables.QUERIES).lastChange()).isEqualTo(6);
+        assertThat(read.table(KeptTables.KEPT).rows().size()).isZero();
     }
 
     @Test
@@ -105,8 +109,8 @@ class KeptRecordMigrationTest {
         keep(old, RecordType.INDEX, index("federation-states", 6));
         StateSnapshot read = written(StateSnapshot.of(100, 0, RESTORED, old.freeze()));
         assertThat(new GetFederationState("dc2").run(read).value()).isEqualTo(state);
-        assertThat(read.table(Tables.FEDERATION_STATES).lastChange()).isEqualTo(6);
-        assertThat(read.table(Tables.KEPT).rows().size()).isZero();
+        assertThat(read.table(FederationTables.STATES).lastChange()).isEqualTo(6);
+        assertThat(read.table(KeptTables.KEPT).rows().size()).isZero();
     }
 
     @Test
@@ -125,8 +129,8 @@ class KeptRecordMigrationTest {
         StateSnapshot read = written(StateSnapshot.of(100, 0, RESTORED, old.freeze()));
         assertThat(new GetConfigEntry("service-defaults", "web").run(read).value())
                 .isEqualTo(EntryHash.hashed(entry));
-        assertThat(read.table(Tables.CONFIG_ENTRIES).lastChange()).isEqualTo(6);
-        assertThat(read.table(Tables.KEPT).rows().size()).isZero();
+        assertThat(read.table(ConfigTables.ENTRIES).lastChange()).isEqualTo(6);
+        assertThat(read.table(KeptTables.KEPT).rows().size()).isZero();
     }
 
     private static StateSnapshot written(StateSnapshot state) throws IOException {
@@ -142,6 +146,6 @@ class KeptRecordMigrationTest {
     }
 
     private static void keep(Transaction old, RecordType type, byte[] value) {
-        old.put(Tables.KEPT, new KeptRecord(type.number(), Bytes.wrap(value), Bytes.wrap(value)));
+        old.put(KeptTables.KEPT, new KeptRecord(type.number(), Bytes.wrap(value), Bytes.wrap(value)));
     }
 }
