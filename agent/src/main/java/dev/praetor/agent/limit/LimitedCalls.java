@@ -3,6 +3,8 @@ package dev.praetor.agent.limit;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.CallOrigin;
+import dev.praetor.server.route.AllMethods;
+import dev.praetor.server.route.Method;
 import dev.praetor.server.route.RpcException;
 
 /** Rate limits RPCs on the server port before decoding their bodies. Thread-safe. */
@@ -10,7 +12,9 @@ public record LimitedCalls(CallHandler handler, RpcRateLimiter limiter) implemen
 
     @Override
     public Reply<byte[]> call(String method, byte[] body, CallOrigin origin) {
-        String refusal = limiter.refusal(method, origin.from());
-        return refusal == null ? handler.call(method, body, origin) : Reply.failed(new RpcException(refusal));
+        // The handler rejects unknown methods without decoding anything.
+        Method<?, ?> declared = AllMethods.find(method);
+        String error = declared == null ? null : limiter.check(method, declared.rateClass(), origin.from());
+        return error == null ? handler.call(method, body, origin) : Reply.failed(new RpcException(error));
     }
 }

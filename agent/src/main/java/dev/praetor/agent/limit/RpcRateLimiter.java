@@ -4,13 +4,8 @@ import dev.praetor.agent.config.RequestLimits;
 import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.time.Clock;
-import dev.praetor.grpc.PublicMethods;
-import dev.praetor.grpc.ServerMethods;
-import dev.praetor.server.route.AllMethods;
-import dev.praetor.server.route.Method;
 import dev.praetor.server.route.RateClass;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,16 +21,8 @@ public final class RpcRateLimiter {
     private static final Logger log = LoggerFactory.getLogger("agent.server.rpc-rate-limit");
 
     private static final String RETRY_ELSEWHERE = "rate limit exceeded, try again later or against a different server";
-    static final String LATER =
+    static final String RETRY_LATER =
             "rate limit exceeded for operation that can only be performed by the leader, try again later";
-
-    /** RPC methods declare their own class; see {@link Method#rateClass}. */
-    private static final Map<String, RateClass> GRPC = Map.of(
-            ServerMethods.SUBSCRIBE, RateClass.READ,
-            PublicMethods.DNS_QUERY, RateClass.READ,
-            PublicMethods.WATCH_SERVERS, RateClass.READ,
-            PublicMethods.LOGIN, RateClass.WRITE,
-            PublicMethods.LOGOUT, RateClass.WRITE);
 
     private final Supplier<RequestLimits> configured;
     private final BooleanSupplier leading;
@@ -54,10 +41,10 @@ public final class RpcRateLimiter {
         this.leading = leading;
         this.metrics = metrics;
         this.clock = clock;
-        this.buckets = fill(configured.get());
+        this.buckets = newBuckets(configured.get());
     }
 
-    private Buckets fill(RequestLimits limits) {
+    private Buckets newBuckets(RequestLimits limits) {
         long now = clock.nanoTime();
         return new Buckets(limits, new TokenBucket(limits.readRate(), now), new TokenBucket(limits.writeRate(), now));
     }
@@ -65,19 +52,14 @@ public final class RpcRateLimiter {
     /**
      * Counts a call against its rate limit.
      *
-     * @param method the method name, such as {@code KVS.Apply}; unknown and exempt methods are not counted
+     * @param method the method name, such as {@code KVS.Apply}
      * @param source the client's address
      * @return the error message if the call is rejected, or {@code null} if it is allowed
      */
     @Nullable
-    String refusal(String method, String source) {
+    String check(String method, RateClass rateClass, String source) {
         RequestLimits limits = configured.get();
-        if (limits.mode() == RequestLimits.Mode.DISABLED) {
-            return null;
-        }
-        Method<?, ?> declared = AllMethods.find(method);
-        RateClass rateClass = declared == null ? GRPC.getOrDefault(method, RateClass.EXEMPT) : declared.rateClass();
-        if (rateClass == RateClass.EXEMPT) {
+        if (limits.mode() == RequestLimits.Mode.DISABLED || rateClass == RateClass.EXEMPT) {
             return null;
         }
         boolean writes = rateClass == RateClass.WRITE;
@@ -90,17 +72,17 @@ public final class RpcRateLimiter {
         if (!enforced) {
             return null;
         }
-        return writes && leading.getAsBoolean() ? LATER : RETRY_ELSEWHERE;
+        return writes && leading.getAsBoolean() ? RETRY_LATER : RETRY_ELSEWHERE;
     }
 
     private Buckets current(RequestLimits limits) {
-        Buckets known = buckets;
-        if (known.limits().equals(limits)) {
-            return known;
+        Buckets existing = buckets;
+        if (existing.limits().equals(limits)) {
+            return existing;
         }
         synchronized (this) {
             if (!buckets.limits().equals(limits)) {
-                buckets = fill(limits);
+                buckets = newBuckets(limits);
             }
             return buckets;
         }

@@ -6,6 +6,8 @@ import dev.praetor.agent.config.RequestLimits;
 import dev.praetor.agent.config.RequestLimits.Mode;
 import dev.praetor.base.metrics.MetricNames;
 import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.grpc.Request;
@@ -15,6 +17,7 @@ import dev.praetor.grpc.Status.Code;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.server.route.AllMethods;
 import dev.praetor.server.route.Method;
+import dev.praetor.server.route.RateClass;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -22,9 +25,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The figures of a Consul 1.21.4: ten seconds' worth of calls at once, then as many as the rate says. */
+/** Matches Consul 1.21.4: a burst of ten seconds' worth of calls, then the configured rate. */
 class RpcRateLimiterTest {
 
     private static final String READ = "Catalog.ListNodes";
@@ -37,9 +41,18 @@ class RpcRateLimiterTest {
     private boolean leading = true;
     private final RpcRateLimiter limiter = new RpcRateLimiter(() -> limits, () -> leading, metrics, clock);
 
+    /** Sends a call as the server port does, and returns its error, or null if it is allowed. */
+    private @Nullable String error(String method) {
+        List<Outcome<byte[]>> outcomes = new ArrayList<>();
+        new LimitedCalls((_, body, _) -> Reply.of(body), limiter)
+                .call(method, new byte[0], new CallOrigin(new InetSocketAddress(1), false))
+                .whenDone(outcomes::add);
+        return outcomes.getFirst() instanceof Outcome.Failure<byte[]>(Throwable cause) ? cause.getMessage() : null;
+    }
+
     private int allowed(String method) {
         int count = 0;
-        while (count < 1000 && limiter.refusal(method, "127.0.0.1:1") == null) {
+        while (count < 1000 && error(method) == null) {
             count++;
         }
         return count;
@@ -58,22 +71,21 @@ class RpcRateLimiterTest {
     void reportsWhetherToRetryOnAnotherServer() {
         allowed(READ);
         allowed(WRITE);
-        assertThat(limiter.refusal(READ, ""))
-                .isEqualTo("rate limit exceeded, try again later or against a different server");
-        assertThat(limiter.refusal(WRITE, ""))
+        assertThat(error(READ)).isEqualTo("rate limit exceeded, try again later or against a different server");
+        assertThat(error(WRITE))
                 .isEqualTo(
                         "rate limit exceeded for operation that can only be performed by the leader, try again later");
         leading = false;
-        assertThat(limiter.refusal(WRITE, ""))
-                .isEqualTo("rate limit exceeded, try again later or against a different server");
+        assertThat(error(WRITE)).isEqualTo("rate limit exceeded, try again later or against a different server");
     }
 
-    /** What a status tells a client agent is in wire-grpc.md section 3.2. */
+    /** wire-grpc.md section 3.2 describes how client agents react to each status. */
     @Test
     void tellsGrpcClientsWhetherToRetryOnAnotherServer() {
-        LimitedMethod method = new LimitedMethod((_, responder) -> responder.end(Status.OK), WRITE, limiter);
+        LimitedMethod method =
+                new LimitedMethod((_, responder) -> responder.end(Status.OK), WRITE, RateClass.WRITE, limiter);
         Request request = new Request(new byte[0], Map.of(), new CallOrigin(new InetSocketAddress(1), false));
-        Ended responder = new Ended();
+        RecordingResponder responder = new RecordingResponder();
         method.call(request, responder);
         allowed(WRITE);
         method.call(request, responder);
@@ -82,8 +94,8 @@ class RpcRateLimiterTest {
         assertThat(responder.codes).containsExactly(Code.OK, Code.UNAVAILABLE, Code.RESOURCE_EXHAUSTED);
     }
 
-    /** Keeps how calls ended. */
-    private static final class Ended implements Responder {
+    /** Records the status codes of calls. */
+    private static final class RecordingResponder implements Responder {
 
         private final List<Code> codes = new ArrayList<>();
 
@@ -135,7 +147,7 @@ class RpcRateLimiterTest {
         assertThat(allowed(WRITE)).isEqualTo(30);
     }
 
-    /** Those about the servers themselves are never refused; each other method that exists has its kind. */
+    /** Methods that manage the servers themselves are exempt; every other method is a read or a write. */
     @Test
     void classifiesEveryMethod() {
         for (Method<?, ?> method : AllMethods.list()) {

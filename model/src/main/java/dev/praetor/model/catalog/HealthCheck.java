@@ -41,4 +41,8 @@ public record HealthCheck(
         int exposedPort,
         @OmitEmpty String peerName,
         @NotFilterable HealthCheckDefinition definition,
-        @Inline RaftIndex raftIndex) {}
+        @Inline RaftIndex raftIndex) {
+
+    /** The ID of the node check that reflects whether the node's agent is alive in gossip. */
+    public static final String SERF_HEALTH = "serfHealth";
+}

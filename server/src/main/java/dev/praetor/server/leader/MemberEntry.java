@@ -12,7 +12,6 @@ import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.RegisterRequest;
 import dev.praetor.model.request.RegisterRequestBuilder;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.endpoint.session.SessionRules;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
@@ -113,7 +112,7 @@ record MemberEntry(
     }
 
     private @Nullable HealthCheck serfHealth(StateSnapshot state) {
-        return CatalogReads.check(state, node, SessionRules.SERF_HEALTH);
+        return CatalogReads.check(state, node, HealthCheck.SERF_HEALTH);
     }
 
     /** Returns whether the member is a client whose node still has the service registered when it was a server. */
@@ -157,7 +156,7 @@ record MemberEntry(
     private RegisterRequestBuilder registration(String status, String output) {
         HealthCheck check = new HealthCheckBuilder()
                 .node(node)
-                .checkId(SessionRules.SERF_HEALTH)
+                .checkId(HealthCheck.SERF_HEALTH)
                 .name("Serf Health Status")
                 .status(status)
                 .output(output)

@@ -15,7 +15,6 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.endpoint.session.SessionRules;
 import dev.praetor.server.leader.LeaderObserver.Work;
 import dev.praetor.server.members.PraetorMark;
 import dev.praetor.server.members.ServerMember;
@@ -194,7 +193,7 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
     private void considerNonMembers(Set<String> members) {
         for (HealthCheck check :
                 new ListChecksInState("any", Map.of()).run(consensus.snapshot()).value()) {
-            if (check.checkId().equals(SessionRules.SERF_HEALTH) && !members.contains(Names.lower(check.node()))) {
+            if (check.checkId().equals(HealthCheck.SERF_HEALTH) && !members.contains(Names.lower(check.node()))) {
                 consider(check.node());
             }
         }
@@ -372,7 +371,7 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
     private void gone(String name, Consumer<Boolean> done) {
         StateSnapshot state = consensus.snapshot();
         Node node = CatalogReads.node(state, name);
-        if (node == null || CatalogReads.check(state, name, SessionRules.SERF_HEALTH) == null) {
+        if (node == null || CatalogReads.check(state, name, HealthCheck.SERF_HEALTH) == null) {
             done.accept(true);
             return;
         }

@@ -2,6 +2,7 @@ package dev.praetor.server.endpoint.session;
 
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.session.Session;
 import dev.praetor.server.route.RpcException;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class SessionRules {
 
     /** The default check of a session. */
-    public static final String SERF_HEALTH = "serfHealth";
+    public static final String SERF_HEALTH = HealthCheck.SERF_HEALTH;
 
     /** The default behavior: locks are released when the session is invalidated. */
     public static final String RELEASE = "release";
@@ -31,7 +32,7 @@ public final class SessionRules {
     public static Session settleChecks(Session session) {
         List<String> checks = orEmpty(session.checks());
         @Nullable List<String> nodeChecks = checks.isEmpty() ? List.of() : session.nodeChecks();
-        if (nodeChecks == null || nodeChecks.isEmpty() || checks.equals(List.of(SERF_HEALTH))) {
+        if (nodeChecks == null || nodeChecks.isEmpty() || checks.equals(List.of(HealthCheck.SERF_HEALTH))) {
             checks = List.of();
         }
         return new Session(
