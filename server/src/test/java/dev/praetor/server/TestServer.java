@@ -23,7 +23,7 @@ import dev.praetor.server.route.Method;
 import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.watch.WatchSettings;
-import dev.praetor.state.Tables;
+import dev.praetor.state.kv.KeyTables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -186,7 +186,7 @@ public final class TestServer implements AutoCloseable {
 
     /** Returns the number of KV tombstones. */
     public int tombstones() {
-        return node.consensus().snapshot().table(Tables.TOMBSTONES).rows().size();
+        return node.consensus().snapshot().table(KeyTables.TOMBSTONES).rows().size();
     }
 
     /** Returns the error message of a rejected RPC. */

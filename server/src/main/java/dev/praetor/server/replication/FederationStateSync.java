@@ -13,7 +13,7 @@ import dev.praetor.server.leader.LeaderDuty;
 import dev.praetor.server.leader.LeaderWrites;
 import dev.praetor.server.route.FederationMethods;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.Tables;
+import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.MeshGateways;
 import dev.praetor.state.command.MessageType;
 import dev.praetor.state.federation.FederationTables;
@@ -108,7 +108,8 @@ final class FederationStateSync implements LeaderDuty {
     /** Returns the index of the latest write that could affect gateways. */
     private static @Unsigned long newestChange(StateSnapshot state) {
         @Unsigned long newest = 0;
-        for (Table<?> table : List.of(Tables.SERVICES, Tables.NODES, Tables.CHECKS, Tables.FEDERATION_STATES)) {
+        for (Table<?> table :
+                List.of(CatalogTables.SERVICES, CatalogTables.NODES, CatalogTables.CHECKS, FederationTables.STATES)) {
             newest = Math.max(newest, state.table(table).lastChange());
         }
         return newest;

@@ -30,15 +30,4 @@ public record Method<Q, R>(
             throw new IllegalArgumentException(name + " declares permissions, but its routing extracts no token");
         }
     }
-
-    /** Declares a method without permissions or metrics. It will be removed once its callers state both. */
-    public Method(
-            String name,
-            Feature feature,
-            RateClass rateClass,
-            Routing<Q> routing,
-            Codec<Q> requestCodec,
-            Codec<R> replyCodec) {
-        this(name, feature, PermissionRules.none(), rateClass, MethodMetrics.NONE, routing, requestCodec, replyCodec);
-    }
 }

@@ -26,10 +26,10 @@ import dev.praetor.state.Applied;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateMachine;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.Tables;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
+import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.snapshot.InternalSnapshot;
 import dev.praetor.state.snapshot.RestoreSteps;
 import dev.praetor.state.snapshot.StateStreamWriter;
@@ -197,7 +197,7 @@ final class ReplicatedServer implements AutoCloseable {
         byte[] snapshot = raftSnapshot(follower.snapshot());
         StateSnapshot expected = leader.consensus().snapshot();
         if (!Arrays.equals(snapshot, raftSnapshot(expected))) {
-            Tables.ALL.forEach(table -> compareRows(table, expected));
+            StateModules.SCHEMA.tables().forEach(table -> compareRows(table, expected));
             fail("the snapshots of the replicas differ");
         }
         follower.restore(InternalSnapshot.read(new ByteArrayInputStream(snapshot)));
