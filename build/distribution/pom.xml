@@ -11,8 +11,24 @@
   <artifactId>praetor-distribution</artifactId>
   <packaging>pom</packaging>
   <name>Praetor distribution</name>
-  <description>The program as it is shipped: target/praetor is the unpacked form, which the launcher in the source tree runs, and
-    target/praetor-VERSION.tar.gz the archive.</description>
+  <description>Praetor without a Java runtime: the archive target/praetor-VERSION.tar.gz, and its contents in target/praetor, which the
+    launcher in the source tree runs.</description>
+  <properties>
+    <distribution.caches>all</distribution.caches>
+    <distribution.licenses.phase>prepare-package</distribution.licenses.phase>
+    <distribution.archive.phase>package</distribution.archive.phase>
+  </properties>
+  <profiles>
+    <profile>
+      <!-- Builds only what ./praetor needs to start. Unlike skipping a plugin, unbinding it also avoids its download. -->
+      <id>launcher</id>
+      <properties>
+        <distribution.caches>dev</distribution.caches>
+        <distribution.licenses.phase>none</distribution.licenses.phase>
+        <distribution.archive.phase>none</distribution.archive.phase>
+      </properties>
+    </profile>
+  </profiles>
   <dependencies>
     <dependency>
       <groupId>dev.praetor</groupId>
@@ -88,7 +104,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Beside their jars, so that no start unpacks them into the temporary folder. -->
+            <!-- Unpacked now, so that the agent does not extract them to the temporary directory on every start. -->
             <id>native-libraries</id>
             <phase>prepare-package</phase>
             <goals>
@@ -106,8 +122,8 @@
             </configuration>
           </execution>
           <execution>
-            <id>licences-of-libraries</id>
-            <phase>prepare-package</phase>
+            <id>third-party-licenses</id>
+            <phase>${distribution.licenses.phase}</phase>
             <goals>
               <goal>unpack-dependencies</goal>
             </goals>
@@ -126,7 +142,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>make-executable-and-cache</id>
+            <id>finish</id>
             <phase>package</phase>
             <goals>
               <goal>exec</goal>
@@ -137,6 +153,7 @@
                 <argument>${project.basedir}/src/main/build/finish.sh</argument>
                 <argument>${project.build.directory}/praetor</argument>
                 <argument>${project.version}</argument>
+                <argument>${distribution.caches}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -148,7 +165,7 @@
         <executions>
           <execution>
             <id>archive</id>
-            <phase>package</phase>
+            <phase>${distribution.archive.phase}</phase>
             <goals>
               <goal>single</goal>
             </goals>

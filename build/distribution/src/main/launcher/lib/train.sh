@@ -1,4 +1,4 @@
-# Creates the JVM's ahead-of-time caches for `praetor --make-cache`. The launcher sources this file and calls `train`.
+# Creates the JVM's ahead-of-time caches for `praetor --make-cache`. The launcher sources this file.
 # Variables that are not set here come from the launcher.
 # shellcheck shell=sh disable=SC2154
 
@@ -63,56 +63,101 @@ use_trained() {
         "$name" "$agent" "$address" $port "$@" >>"$cache.new/$name.log" 2>&1
 }
 
-# Creates the caches by running two servers and a development agent under load, a client agent and some commands. Each
-# agent has its own loopback address. The caches are valid for one JDK build.
-train() {
+# train_commands ADDRESS: records the cache for CLI commands by running some against an agent.
+train_commands() {
+    # shellcheck disable=SC2086
+    interruptible env CONSUL_HTTP_ADDR="$1:$port" "$jdk/bin/java" $flags $collector $command_flags $command_sizes $any_processor \
+        -XX:AOTCacheOutput="$cache.new/command.aot" "$libraries" -cp "$classpath" dev.praetor.cli.training.CommandTraining >/dev/null 2>&1
+}
+
+fail_training() {
+    cat "$cache.new"/*.log >&2
+    say 'cannot create the startup cache: the training run failed with the output above'
+    abort_training
+}
+
+# Identifies the build. The container image has no cksum, but its jars never change.
+checksums() {
+    cksum "$home"/lib/praetor-*.jar 2>/dev/null
+}
+
+# Takes the lock and gives each agent its own loopback address.
+begin_training() {
     cache=$home/cache
     lock_training || return 1
     step='' server='' peer='' dev='' client=''
     # Background processes of a script ignore Ctrl-C, so they have to be stopped here.
     trap 'abort_training; exit 1' HUP INT TERM
-    own=$(($$ / 250 % 250 + 1)).$(($$ % 250 + 1))
-    server_address=127.$((64 + $$ / 62500 % 64)).$own client_address=127.$((128 + $$ / 62500 % 64)).$own peer_address=127.$((192 + $$ / 62500 % 63)).$own
-    dev_address=127.$((1 + $$ / 62500 % 63)).$own
+    trained_build=$(checksums)
+    suffix=$(($$ / 250 % 250 + 1)).$(($$ % 250 + 1))
+    server_address=127.$((64 + $$ / 62500 % 64)).$suffix client_address=127.$((128 + $$ / 62500 % 64)).$suffix
+    peer_address=127.$((192 + $$ / 62500 % 63)).$suffix dev_address=127.$((1 + $$ / 62500 % 63)).$suffix
     # Avoid the default ports: another agent on this machine may be listening on them on all addresses.
     port=$((20000 + $$ % 1500 * 8))
+    sizes=$agent_sizes
+}
+
+# Waits for the stopped agents to write their caches, then replaces the current caches. They are valid for one JDK build.
+end_training() {
+    # shellcheck disable=SC2086
+    wait $client $server $peer $dev
+    trap - HUP INT TERM
+    # The JVM would not notice that the cached classes are out of date.
+    if [ "$(checksums)" != "$trained_build" ]; then
+        say 'cannot create the startup cache: Praetor was rebuilt or upgraded during the training run'
+        rm -rf "$cache.new"
+        return 1
+    fi
+    rm -rf "$cache.new/agent" "$cache.new/client" "$cache.new/peer" "$cache.new"/*.log "$cache.new"/*.pem
+    cp "$jdk/release" "$cache.new/jdk"
+    rm -rf "$cache"
+    mv "$cache.new" "$cache"
+}
+
+# Creates all caches by running two servers and a development agent under load, a client agent and some commands.
+train() {
+    begin_training || return 1
     for arguments in 'ca create' 'cert create -server'; do
         # shellcheck disable=SC2086
         (cd "$cache.new" && "$jdk/bin/java" $flags $collector $command_flags $command_sizes -cp "$classpath" $main tls $arguments >/dev/null 2>&1)
     done
     # Train with a data directory, so that a restarted server is fast from its first request.
-    sizes=$agent_sizes
-    start_trained agent $server_address -data-dir "$cache.new/agent" -server -bootstrap-expect 2 -ui \
+    start_trained agent "$server_address" -data-dir "$cache.new/agent" -server -bootstrap-expect 2 -ui \
         -hcl "tls { https { cert_file = \"$cache.new/dc1-server-consul-0.pem\"  key_file = \"$cache.new/dc1-server-consul-0-key.pem\" } }"
     server=$!
-    start_trained peer $peer_address -data-dir "$cache.new/peer" -server -bootstrap-expect 2 -retry-join "$server_address:$((port + 6))" \
+    start_trained peer "$peer_address" -data-dir "$cache.new/peer" -server -bootstrap-expect 2 -retry-join "$server_address:$((port + 6))" \
         -retry-interval 200ms
     peer=$!
-    if ! use_trained agent $server $server_address "$cache.new/consul-agent-ca.pem"; then
-        cat "$cache.new/agent.log" "$cache.new/peer.log" >&2
-        say 'cannot create the startup cache: the training run failed with the output above'
-        abort_training
+    if ! use_trained agent $server "$server_address" "$cache.new/consul-agent-ca.pem"; then
+        fail_training
         return 1
     fi
-    start_trained dev $dev_address -dev
+    start_trained dev "$dev_address" -dev
     dev=$!
     sizes=$client_sizes
-    start_trained client $client_address -data-dir "$cache.new/client" -retry-join "$server_address:$((port + 6))"
+    start_trained client "$client_address" -data-dir "$cache.new/client" -retry-join "$server_address:$((port + 6))"
     client=$!
-    # shellcheck disable=SC2086
-    interruptible env CONSUL_HTTP_ADDR="$server_address:$port" "$jdk/bin/java" $flags $collector $command_flags $command_sizes $any_processor \
-        -XX:AOTCacheOutput="$cache.new/command.aot" "$libraries" -cp "$classpath" dev.praetor.cli.training.CommandTraining >/dev/null 2>&1
-    use_trained client $client $client_address
+    train_commands "$server_address"
+    use_trained client $client "$client_address"
     # Stop the client first, because it leaves the cluster through the server. Each agent writes its cache on exit.
     kill $client $server $peer 2>/dev/null
-    use_trained dev $dev $dev_address
+    use_trained dev $dev "$dev_address"
     kill $dev 2>/dev/null
-    wait $client $server $peer $dev
-    trap - HUP INT TERM
-    rm -rf "$cache.new/agent" "$cache.new/client" "$cache.new/peer" "$cache.new"/*.log "$cache.new"/*.pem
-    cp "$jdk/release" "$cache.new/jdk"
-    rm -rf "$cache"
-    mv "$cache.new" "$cache"
+    end_training
+}
+
+# Creates only the caches for `agent -dev` and for commands, which takes a fraction of the time.
+train_dev() {
+    begin_training || return 1
+    start_trained dev "$dev_address" -dev
+    dev=$!
+    if ! use_trained dev $dev "$dev_address"; then
+        fail_training
+        return 1
+    fi
+    train_commands "$dev_address"
+    kill $dev 2>/dev/null
+    end_training
 }
 
 # Trains only while the agent with the given process ID is running, so that no process outlives it.
@@ -122,7 +167,7 @@ train_during() {
         sleep 1
         kill -0 "$1" 2>/dev/null || return
     done
-    "$top/praetor" --make-cache &
+    "$home/praetor" --make-cache &
     training=$!
     while kill -0 $training 2>/dev/null; do
         kill -0 "$1" 2>/dev/null || kill $training

@@ -27,6 +27,14 @@ final class LauncherTest {
     /** Passes a non-ASCII file name, which the command repeats in its error message. */
     private static final String INSPECT = " \"$0\" snapshot inspect \"$(printf 'n\\303\\266')\"";
 
+    /** A stand-in for {@code java} that creates the requested cache. The load generator waits for its agent to do so. */
+    private static final String WRITE_CACHE = """
+        for option; do
+            case $option in -XX:AOTCacheOutput=*) : >"${option#*=}" ;; esac
+        done
+        case $* in *'.Training dev '*) until [ -f home/cache.new/dev.aot ]; do sleep 0.1; done ;; esac
+        """;
+
     @TempDir
     private Path directory;
 
@@ -42,7 +50,8 @@ final class LauncherTest {
         Files.writeString(home.resolve("runtime/release"), "JAVA_VERSION=\"25\"\n");
         Files.writeString(home.resolve("lib/classpath"), "lib/praetor.jar\n");
         Files.copy(
-                Executable.root().resolve("build/distribution/src/main/launcher/lib/train.sh"), home.resolve("lib/train.sh"));
+                Executable.root().resolve("build/distribution/src/main/launcher/lib/train.sh"),
+                home.resolve("lib/train.sh"));
         launcher = Files.copy(Executable.root().resolve("praetor"), home.resolve("praetor"))
                 .toString();
     }
@@ -123,6 +132,24 @@ final class LauncherTest {
             training.forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
         }
+    }
+
+    @Test
+    void makeCacheForDevelopmentSkipsTheServerAndClientCaches() throws IOException {
+        java(WRITE_CACHE);
+        shell("\"$0\" --make-cache dev", launcher).succeeded();
+        assertThat(home.resolve("cache").toFile().list()).containsExactlyInAnyOrder("dev.aot", "command.aot", "jdk");
+    }
+
+    @Test
+    void makeCacheDiscardsItsResultIfTheJarsChange() throws IOException {
+        Files.writeString(home.resolve("lib/praetor-cli.jar"), "old");
+        java(WRITE_CACHE + "printf new >'" + home.resolve("lib/praetor-cli.jar") + "'");
+        ExternalProgram.Ended ended = shell("\"$0\" --make-cache", launcher);
+        assertThat(ended.status()).isEqualTo(1);
+        assertThat(ended.printed()).contains("rebuilt or upgraded during the training run");
+        assertThat(home.resolve("cache")).doesNotExist();
+        assertThat(home.resolve("cache.new")).doesNotExist();
     }
 
     private static List<ProcessHandle> standIns(Process process) {
