@@ -1,4 +1,7 @@
-"""A FastAPI service that registers when it starts and deregisters when it is stopped: `web_service.py NAME PORT`."""
+"""A FastAPI service that registers on startup and deregisters on shutdown.
+
+Usage: web_service.py NAME PORT DEREGISTER_AFTER
+"""
 
 import contextlib
 import sys
@@ -15,7 +18,7 @@ PORT = int(sys.argv[2])
 @contextlib.asynccontextmanager
 async def registered(application):
     body = agent.definition(NAME, NAME, PORT)
-    body["Check"]["DeregisterCriticalServiceAfter"] = "1m"
+    body["Check"]["DeregisterCriticalServiceAfter"] = sys.argv[3]
     async with httpx.AsyncClient(base_url=agent.ADDRESS) as client:
         (await client.put("/v1/agent/service/register", json=body)).raise_for_status()
         yield

@@ -3,6 +3,7 @@ package dev.praetor.agent;
 import dev.praetor.agent.check.CheckSettings;
 import dev.praetor.agent.check.CheckTls;
 import dev.praetor.agent.config.ChecksConfig;
+import dev.praetor.base.time.TestSpeedup;
 import java.util.function.Supplier;
 
 /** Builds the check settings from the configuration. Pure. */
@@ -19,8 +20,8 @@ final class CheckSettingsFactory {
                 checks.localScripts(),
                 checks.outputMaxSize(),
                 checks.discardOutput(),
-                checks.deregisterIntervalMinimum(),
-                checks.reapInterval(),
+                TestSpeedup.shorten(checks.deregisterIntervalMinimum()),
+                TestSpeedup.shorten(checks.reapInterval()),
                 tls);
     }
 }

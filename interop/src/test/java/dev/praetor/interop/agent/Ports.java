@@ -2,6 +2,7 @@ package dev.praetor.interop.agent;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,26 +19,35 @@ import java.util.stream.IntStream;
 public final class Ports {
 
     private static final int FIRST = 20_000;
-    private static final int PROCESSES = 4;
-    private static final int EACH = 3_000;
+    private static final int RANGES = 5;
+    private static final int RANGE_SIZE = 2_500;
 
-    /**
-     * The start of this process's range, from {@code surefire.forkNumber}. A non-numeric value fails the tests, because
-     * processes that share a range would take each other's ports.
-     */
-    private static final int PART =
-            FIRST + Integer.parseInt(System.getProperty("praetor.test.process", "1")) % PROCESSES * EACH;
+    /** Holds the first port of this process's range until the process exits, so that no other process takes the range. */
+    private static final ServerSocket CLAIM = claimRange();
 
-    private static final AtomicInteger NEXT = new AtomicInteger(new SplittableRandom().nextInt(EACH));
+    private static final AtomicInteger NEXT = new AtomicInteger(new SplittableRandom().nextInt(RANGE_SIZE));
 
     private Ports() {}
 
     public static List<Integer> free(int count) {
-        return IntStream.generate(() -> PART + NEXT.getAndIncrement() % EACH)
+        return IntStream.generate(() -> CLAIM.getLocalPort() + NEXT.getAndIncrement() % RANGE_SIZE)
                 .filter(Ports::isFree)
                 .limit(count)
                 .boxed()
                 .toList();
+    }
+
+    private static ServerSocket claimRange() {
+        for (int range = 0; range < RANGES; range++) {
+            try {
+                return new ServerSocket(FIRST + range * RANGE_SIZE, 1, InetAddress.getLoopbackAddress());
+            } catch (BindException taken) {
+                // Another test process has this range.
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
+        }
+        throw new IllegalStateException("all " + RANGES + " port ranges are in use by other test processes");
     }
 
     private static boolean isFree(int port) {
@@ -47,7 +57,7 @@ public final class Ports {
             stream.bind(address);
             datagrams.bind(address);
             return true;
-        } catch (java.net.BindException taken) {
+        } catch (BindException taken) {
             return false;
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

@@ -42,6 +42,13 @@ public final class TestAgent implements AutoCloseable {
         return start(directory, List.of("-dev"));
     }
 
+    /** Like {@link #dev(Path)}, with additional environment variables. */
+    public static TestAgent dev(Path directory, Map<String, String> environment) {
+        TestAgent agent = launch(Executable.path(), directory, List.of("-dev"), true, environment);
+        agent.awaitLeader();
+        return agent;
+    }
+
     /** Starts one durable server that keeps its data in {@code directory/data}, and waits until it has a leader. */
     public static TestAgent durable(Path directory) {
         return start(
@@ -53,7 +60,7 @@ public final class TestAgent implements AutoCloseable {
                         directory.resolve("data").toString()));
     }
 
-    /** Starts an agent with further flags and waits until it has a leader. */
+    /** Starts an agent with additional flags and waits until it has a leader. */
     public static TestAgent start(Path directory, List<String> flags) {
         return start(Executable.path(), directory, flags);
     }
@@ -67,17 +74,22 @@ public final class TestAgent implements AutoCloseable {
 
     /** Starts an agent of a real Consul and waits until it has a leader. */
     public static TestAgent start(RealConsul consul, Path directory, List<String> flags) {
-        TestAgent agent = launch(consul.executable(), directory, flags, consul.hasGrpcTls());
+        TestAgent agent = launch(consul.executable(), directory, flags, consul.hasGrpcTls(), Map.of());
         agent.awaitLeader();
         return agent;
     }
 
     /** Starts an agent and returns at once. */
     public static TestAgent launch(String executable, Path directory, List<String> flags) {
-        return launch(executable, directory, flags, true);
+        return launch(executable, directory, flags, true, Map.of());
     }
 
-    private static TestAgent launch(String executable, Path directory, List<String> flags, boolean hasGrpcTls) {
+    private static TestAgent launch(
+            String executable,
+            Path directory,
+            List<String> flags,
+            boolean hasGrpcTls,
+            Map<String, String> environment) {
         List<Integer> ports = Ports.free(4);
         try {
             Path configuration = Files.createTempFile(directory, "agent", ".json");
@@ -92,17 +104,16 @@ public final class TestAgent implements AutoCloseable {
             List<String> command =
                     new ArrayList<>(List.of(executable, "agent", "-config-file", configuration.toString()));
             command.addAll(flags);
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(log.toFile())
-                    .start();
-            return new TestAgent(process, log, ports.get(0), ports.get(2), ports.get(3));
+            ProcessBuilder builder =
+                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+            builder.environment().putAll(environment);
+            return new TestAgent(builder.start(), log, ports.get(0), ports.get(2), ports.get(3));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
     }
 
-    /** Waits until the agent names a leader and its own service is in the catalog. */
+    /** Waits until the agent has a leader and its own service is in the catalog. */
     public void awaitLeader() {
         try {
             Awaitility.await()
@@ -118,7 +129,7 @@ public final class TestAgent implements AutoCloseable {
         }
         if (!process.isAlive()) {
             throw new IllegalStateException(
-                    "the agent ended with status " + process.exitValue() + "; its log:\n" + log());
+                    "the agent exited with status " + process.exitValue() + "; its log:\n" + log());
         }
     }
 
@@ -206,7 +217,7 @@ public final class TestAgent implements AutoCloseable {
     public int awaitExit() {
         try {
             if (!process.waitFor(30, TimeUnit.SECONDS)) {
-                throw new IllegalStateException("the agent does not end; its log:\n" + log());
+                throw new IllegalStateException("the agent did not exit; its log:\n" + log());
             }
             return process.exitValue();
         } catch (InterruptedException interrupted) {

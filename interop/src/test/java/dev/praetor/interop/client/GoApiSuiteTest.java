@@ -2,6 +2,7 @@ package dev.praetor.interop.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Prerequisites;
@@ -31,7 +32,7 @@ class GoApiSuiteTest {
     Path directory;
 
     @Test
-    void everyTestOfWhatIsBuiltPasses() throws IOException, InterruptedException {
+    void onlyTheExpectedTestsFail() throws IOException, InterruptedException {
         Profile.require("go-api-suite");
         ExternalProgram.require("go");
         ExternalProgram.require("bash");
@@ -41,6 +42,7 @@ class GoApiSuiteTest {
                 .redirectErrorStream(true)
                 .redirectOutput(printed.toFile());
         builder.environment().put("CONSUL", Executable.path());
+        builder.environment().putAll(AgentEnvironment.SHORT_LIVED);
         Process process = builder.start();
         boolean ended = process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES);
         if (!ended) {

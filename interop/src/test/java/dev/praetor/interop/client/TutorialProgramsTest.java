@@ -2,6 +2,7 @@ package dev.praetor.interop.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.TestAgent;
@@ -31,15 +32,15 @@ class TutorialProgramsTest {
 
     private static TestAgent agent;
 
-    /** Kills one web service before the tests start, because the agent takes over a minute to deregister it. */
+    /** Kills one web service before the tests start, so that they overlap with the wait for its deregistration. */
     @BeforeAll
     static void installAndStart() {
         ExternalProgram.require("python3");
         ExternalProgram.copy("tutorials", directory);
-        agent = TestAgent.dev(directory);
+        agent = TestAgent.dev(directory, AgentEnvironment.SHORT_INTERVALS);
         ExternalProgram.run(directory, agent.environment(), "python3", "-m", "venv", "venv");
         ExternalProgram.run(directory, agent.environment(), "venv/bin/pip", "install", "-q", "-r", "requirements.txt");
-        Process crashed = webService(CRASHED);
+        Process crashed = webService(CRASHED, "15s");
         try {
             awaitCatalog("/v1/health/service/" + CRASHED + "?passing", "\"" + CRASHED + "\"");
         } finally {
@@ -83,7 +84,7 @@ class TutorialProgramsTest {
     @Test
     @Order(5)
     void webServiceRegistersWhenItStartsAndLeavesWhenItIsStopped() {
-        Process service = webService("tutorial-web");
+        Process service = webService("tutorial-web", "10m");
         try {
             awaitCatalog("/v1/health/service/tutorial-web?passing", "\"tutorial-web\"");
         } finally {
@@ -92,10 +93,10 @@ class TutorialProgramsTest {
         awaitCatalog("/v1/catalog/service/tutorial-web", "[]");
     }
 
-    /** Deregistration takes at least a minute, plus up to 30 s until the next sweep (semantics.md row 5.9). */
+    /** Covers semantics.md row 5.9. */
     @Test
     @Order(6)
-    void serviceThatWasKilledIsDeregisteredInTheEnd() {
+    void killedServiceIsDeregistered() {
         awaitCatalog("/v1/catalog/service/" + CRASHED, "[]");
     }
 
@@ -103,13 +104,14 @@ class TutorialProgramsTest {
         return ExternalProgram.run(directory, agent.environment(), "venv/bin/python", program);
     }
 
-    private static Process webService(String name) {
+    private static Process webService(String name, String deregisterAfter) {
         try {
             ProcessBuilder builder = new ProcessBuilder(
                             "venv/bin/python",
                             "web_service.py",
                             name,
-                            Integer.toString(Ports.free(1).getFirst()))
+                            Integer.toString(Ports.free(1).getFirst()),
+                            deregisterAfter)
                     .directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(directory.resolve(name + ".log").toFile());
@@ -122,7 +124,7 @@ class TutorialProgramsTest {
 
     private static void awaitCatalog(String path, String part) {
         Awaitility.await()
-                .atMost(Duration.ofSeconds(150))
+                .atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(100))
                 .untilAsserted(() -> assertThat(agent.get(path).body().strip()).contains(part));
     }

@@ -2,12 +2,14 @@ package dev.praetor.interop.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.agent.Executable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -26,15 +28,18 @@ import org.junit.jupiter.api.DynamicTest;
 record Scenarios(Path scratch, Map<String, String> environment) {
 
     private static final String SELECTION = "praetor.golden.scenarios";
-    private static final int SIDE_BY_SIDE = 4;
+    private static final int PARALLELISM = 4;
+
+    /** Only server rebalancing, which runs every two to three minutes, marks a datacenter as unreachable. */
+    private static final String WAITS_FOR_REBALANCING = "wan-dc-unreachable";
 
     /**
      * The scenarios to replay. The {@code shapes} scenarios hold over a thousand unusual requests that the others omit,
      * such as every parameter on every read endpoint.
      */
     private static final List<String> SCENARIOS = List.of(
-            // These take a minute or two, so they start first and overlap with the others.
-            "wan-dc-unreachable",
+            // These take longest, so they start first and overlap with the others.
+            WAITS_FOR_REBALANCING,
             "secondary-alone",
             "shapes-cli",
             "kv-basics",
@@ -192,7 +197,7 @@ record Scenarios(Path scratch, Map<String, String> environment) {
      */
     Stream<DynamicTest> tests(Predicate<Transcript> wanted) {
         String chosen = System.getProperty(SELECTION);
-        ExecutorService replays = Executors.newFixedThreadPool(SIDE_BY_SIDE);
+        ExecutorService replays = Executors.newFixedThreadPool(PARALLELISM);
         List<DynamicTest> tests = (chosen == null ? SCENARIOS.stream() : Arrays.stream(chosen.split(",")))
                 .map(Transcript::read)
                 .filter(wanted)
@@ -220,7 +225,11 @@ record Scenarios(Path scratch, Map<String, String> environment) {
                 Files.createDirectory(scratch.resolve(name + "-bin")).resolve("consul"),
                 Path.of(executable == null ? Executable.path() : executable).toAbsolutePath());
         List<String> problems = new ArrayList<>();
-        try (Agents agents = new Agents(program, folder, environment, transcript.wakesBlockingQueries())) {
+        Map<String, String> variables = new HashMap<>(environment);
+        if (name.equals(WAITS_FOR_REBALANCING)) {
+            variables.putAll(AgentEnvironment.SHORT_INTERVALS);
+        }
+        try (Agents agents = new Agents(program, folder, variables, transcript.wakesBlockingQueries())) {
             agents.start(Agents.FIRST, transcript.config(), true);
             for (Replay.Outcome outcome : new Replay(agents, listed).run(transcript)) {
                 ListedSteps.Divergence known = listed.divergence(outcome.key());
