@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,12 +96,17 @@ class SessionModelTest {
         }
 
         void write(int size) {
-            byte[] bytes = new byte[size];
-            for (int index = 0; index < size; index++) {
-                bytes[index] = at(written + index);
-            }
+            byte[] bytes = content(written, size);
             written += size;
             stream.write(bytes, NOTHING);
+        }
+
+        static byte[] content(long offset, int size) {
+            byte[] bytes = new byte[size];
+            for (int index = 0; index < size; index++) {
+                bytes[index] = at(offset + index);
+            }
+            return bytes;
         }
 
         static byte at(long number) {
@@ -110,9 +116,12 @@ class SessionModelTest {
         @Override
         public void data(ByteBuf bytes, int from, int to) {
             assertThat(finished).isFalse();
-            for (int index = from; index < to; index++) {
-                assertThat(bytes.getByte(index)).isEqualTo(at(read++));
-            }
+            byte[] received = new byte[to - from];
+            bytes.getBytes(from, received);
+            assertThat(Arrays.mismatch(received, content(read, received.length)))
+                    .as("first wrong byte")
+                    .isEqualTo(-1);
+            read += received.length;
             unread += to - from;
             assertThat(unread).isLessThanOrEqualTo(Frames.INITIAL_WINDOW);
         }
