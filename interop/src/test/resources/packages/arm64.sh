@@ -1,12 +1,11 @@
 #!/bin/sh
-# arm64.sh ROOT PROGRAM: runs an arm64 server under an emulator, then writes a key and prints it. ROOT is an arm64 system whose library
-# packages have been downloaded but not installed. Run it in a new network namespace.
+# arm64.sh ROOT PROGRAM: runs an arm64 server under an emulator, then writes a key and prints it. ROOT holds the unpacked arm64 system
+# libraries. Run it in a new network namespace.
 set -eu
 root=$1 program=$2
 ip link set lo up
-for package in "$root"/var/cache/apt/archives/libstdc++6_*.deb "$root"/var/cache/apt/archives/zlib1g_*.deb "$root"/var/cache/apt/archives/libgcc-s1_*.deb; do
-    dpkg-deb --extract "$package" "$root"
-done
+# Executables look for the dynamic linker in /lib.
+ln -s usr/lib "$root/lib"
 classpath=$(sed "s#lib/#$program/lib/#g" "$program/lib/classpath")
 # Bypass the launcher, because the kernel cannot execute arm64 binaries directly.
 qemu-aarch64-static -L "$root" "$program/runtime/bin/java" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \

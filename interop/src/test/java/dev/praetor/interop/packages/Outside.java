@@ -43,12 +43,25 @@ final class Outside {
      * Bootstraps a fresh Debian system in a directory. Skips the test with a notice if Debian's packages are
      * unavailable.
      */
-    static Path debian(Path folder, String... options) {
+    static Path debian(Path folder, String release) {
         Path root = folder.resolve("system");
-        Stream<String> command = Stream.concat(Stream.of("debootstrap", "--variant=minbase"), Stream.of(options));
-        ExternalProgram.Ended ended = end(folder, Stream.concat(command, Stream.of(root.toString())));
-        require(ended.status() == 0, "Debian's packages; debootstrap printed " + ended.printed());
+        download(folder, Stream.of("debootstrap", "--variant=minbase", release, root.toString()));
         return root;
+    }
+
+    /** Unpacks Debian packages into a directory. Skips the test with a notice if they are unavailable. */
+    static Path debianFiles(Path folder, String architecture, String... packages) {
+        Path root = folder.resolve("system");
+        Path script = Executable.root().resolve("build/packages/src/main/build/debian-files.sh");
+        download(
+                folder,
+                Stream.concat(Stream.of(script.toString(), architecture, root.toString()), Stream.of(packages)));
+        return root;
+    }
+
+    private static void download(Path folder, Stream<String> command) {
+        ExternalProgram.Ended ended = end(folder, command);
+        require(ended.status() == 0, "Debian's packages; " + ended.command() + " printed " + ended.printed());
     }
 
     /** Returns the file in {@code build/packages/target} with the given suffix. */

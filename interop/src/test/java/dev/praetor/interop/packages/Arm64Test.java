@@ -1,0 +1,39 @@
+package dev.praetor.interop.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.interop.agent.Profile;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs a server from the arm64 archive under an emulator. The other package tests cannot run there, because the
+ * launcher and the package scripts start child processes.
+ */
+@Tag("slow")
+final class Arm64Test {
+
+    @Test
+    void serverStoresAKey(@TempDir Path folder) throws IOException, InterruptedException, URISyntaxException {
+        Profile.require("packages");
+        Outside.require("/usr/bin/qemu-aarch64-static");
+        Path program = folder.resolve("program");
+        Files.createDirectory(program);
+        Outside.run(
+                folder,
+                "tar",
+                "-C",
+                program.toString(),
+                "--strip-components=1",
+                "-xzf",
+                Outside.madeWithDebian("-linux-arm64.tar.gz").toString());
+        Path root = Outside.debianFiles(folder, "arm64", "libc6", "libstdc++6", "libgcc-s1", "zlib1g");
+        assertThat(Outside.inside("arm64.sh", folder, root, program)).endsWith("blue");
+        Outside.run(folder, "rm", "-rf", root.toString());
+    }
+}

@@ -1,0 +1,9 @@
+package dev.praetor.interop.packages;
+
+/** Leaves out the upgrade, which is slow because it recreates the startup cache, and is the same on every release. */
+final class Debian12Test extends DebianContract {
+
+    Debian12Test() {
+        super("bookworm", false);
+    }
+}

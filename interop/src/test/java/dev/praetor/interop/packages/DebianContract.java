@@ -1,0 +1,52 @@
+package dev.praetor.interop.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.interop.agent.Profile;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests the Debian package and the archive with a bundled Java runtime on a fresh Debian system without Java. Runs only
+ * in the {@code packages} profile, and is skipped without root or {@code debootstrap}. Each release has its own class,
+ * so that releases can run in parallel.
+ */
+@Tag("slow")
+abstract class DebianContract {
+
+    private final String release;
+    private final boolean withUpgrade;
+
+    DebianContract(String release, boolean withUpgrade) {
+        this.release = release;
+        this.withUpgrade = withUpgrade;
+    }
+
+    @Test
+    void packageAndArchiveNeedNothingElse(@TempDir Path folder)
+            throws IOException, InterruptedException, URISyntaxException {
+        Profile.require("packages");
+        Outside.require("/usr/sbin/debootstrap");
+        Path root = Outside.debian(folder, release);
+
+        Files.copy(Outside.made("_amd64.deb"), root.resolve("package.deb"));
+        if (withUpgrade) {
+            Files.createFile(root.resolve("with-upgrade"));
+        }
+        String printed = Outside.within(root, "life.sh", folder);
+        assertThat(printed).endsWith("the system is as it was\n");
+        if (withUpgrade) {
+            assertThat(printed).containsPattern("kept all keys: [1-9]");
+        }
+
+        Files.copy(Outside.made("-linux-x64.tar.gz"), root.resolve("praetor.tar.gz"));
+        assertThat(Outside.within(root, "archive.sh", folder)).endsWith("blue\n");
+        // JUnit's cleanup would warn about every symbolic link.
+        Outside.run(folder, "rm", "-rf", root.toString());
+    }
+}
