@@ -60,15 +60,18 @@
       </modules>
     </profile>
     <profile>
-      <!-- A Spring Cloud Consul application for SpringCloudTest; some 40 MB of libraries that only it needs. -->
+      <!-- A Spring Cloud Consul application for SpringCloudTest; it needs about 40 MB of additional libraries. -->
       <id>spring</id>
       <modules>
         <module>interop/spring</module>
       </modules>
     </profile>
     <profile>
-      <!-- Error Prone and NullAway. They make compiling four times slower, so only CI enables them by default. -->
+      <!-- The format check, Error Prone and NullAway. They make compiling several times slower, so only CI enables them by default. -->
       <id>lint</id>
+      <properties>
+        <praetor.format.skip>false</praetor.format.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -119,8 +122,8 @@
                 <configuration>
                   <compilerArgs combine.children="append">
                     <!--
-                      As for the main code, without three checks. AddressSelection: tests name addresses, not hosts. StringConcatToTextBlock: expected
-                      output of a few lines is shorter with its \n. NullAway: tests use what set-up methods assign, and values that they expect.
+                      Three more checks are off for tests. AddressSelection: tests use IP addresses, not host names. StringConcatToTextBlock: short
+                      expected output is more compact with \n. NullAway: tests rely on fields assigned in setup methods and on expected values.
                     -->
                     <arg>-Xplugin:ErrorProne -Xep:NullAway:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:RefactorSwitch:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</arg>
                   </compilerArgs>
@@ -132,27 +135,16 @@
       </build>
     </profile>
     <profile>
-      <!-- The build that ./praetor starts. Maven runs on the JDK 25 there, so one warm compiler inside of it serves all modules. -->
+      <!-- The build that ./praetor starts. Maven runs on JDK 25 there, so all modules share one warm, in-process compiler. -->
       <id>launcher</id>
       <properties>
         <praetor.toolchain>IfMatch</praetor.toolchain>
+        <praetor.compiler.fork>false</praetor.compiler.fork>
         <maven.test.skip>true</maven.test.skip>
-        <assembly.skipAssembly>true</assembly.skipAssembly>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <fork>false</fork>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
-      <!-- Signs the artifacts with the default key of gpg, as Maven Central requires. -->
+      <!-- Signs the artifacts with gpg's default key, as Maven Central requires. -->
       <id>release</id>
       <build>
         <plugins>
@@ -176,15 +168,17 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Equal sources give equal archives. -->
+    <!-- Makes the archives reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <praetor.toolchain>Never</praetor.toolchain>
-    <praetor.format.skip>false</praetor.format.skip>
+    <!-- Maven itself may run on Java 17. -->
+    <praetor.compiler.fork>true</praetor.compiler.fork>
+    <praetor.format.skip>true</praetor.format.skip>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <netty.version>4.2.18.Final</netty.version>
-    <!-- Classes and native part have to be of one version, or the first handshake fails. -->
+    <!-- The classes and the native library must have the same version, or the first handshake fails. -->
     <tcnative.version>2.0.84.Final</tcnative.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -199,24 +193,26 @@
     <kiwi.consul-client.version>1.6.0</kiwi.consul-client.version>
     <jose4j.version>0.9.7</jose4j.version>
     <jraft.version>1.4.1</jraft.version>
-    <!-- Of the library and of protoc, which makes the code for it. -->
+    <!-- Used for both the runtime library and protoc. -->
     <protobuf.version>3.25.9</protobuf.version>
-    <!-- Its client tests our server. -->
+    <!-- The tests use grpc-java as a client of Praetor's gRPC server. -->
     <grpc.version>1.85.1</grpc.version>
     <commons-lang3.version>3.18.0</commons-lang3.version>
     <rocksdb.version>8.8.1</rocksdb.version>
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <!-- So many classes of tests run side by side, each in a process of its own. Many tests wait more than they compute. -->
+    <!-- The number of JVMs that run a module's test classes in parallel. Modules whose tests mostly wait use more. -->
     <test.processes>2</test.processes>
     <!--
-      A test that hangs fails after some minutes, with what all threads did then. It runs on a thread of its own, because a thread that reads from
-      a socket cannot be interrupted.
+      A test that hangs times out with a thread dump. Tests run on a separate thread, because a blocking socket read cannot be interrupted.
+      The extension, in build/test-defaults, sets Awaitility's default timeout.
     -->
-    <test.timeouts>
+    <test.junit>
       junit.jupiter.execution.timeout.threaddump.enabled=true
       junit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD
-    </test.timeouts>
+      junit.jupiter.extensions.autodetection.enabled=true
+      junit.jupiter.extensions.autodetection.include=dev.praetor.build.*
+    </test.junit>
     <test.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.flags>
   </properties>
 
@@ -248,7 +244,7 @@
         <classifier>linux-x86_64</classifier>
         <exclusions>
           <exclusion>
-            <!-- Else the libraries of all platforms come along. -->
+            <!-- Otherwise the native libraries of every platform are included. -->
             <groupId>io.netty</groupId>
             <artifactId>netty-tcnative-boringssl-static</artifactId>
           </exclusion>
@@ -319,7 +315,7 @@
         <version>${grpc.version}</version>
       </dependency>
       <dependency>
-        <!-- Comes with jraft-core, whose own choice is affected by CVE-2025-48924. -->
+        <!-- Overrides the version that jraft-core depends on, which is affected by CVE-2025-48924. -->
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
         <version>${commons-lang3.version}</version>
@@ -406,6 +402,14 @@
   </dependencies>
 
   <build>
+    <testResources>
+      <testResource>
+        <directory>src/test/resources</directory>
+      </testResource>
+      <testResource>
+        <directory>${maven.multiModuleProjectDirectory}/build/test-defaults/resources</directory>
+      </testResource>
+    </testResources>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -418,12 +422,12 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <fork>true</fork>
+            <fork>${praetor.compiler.fork}</fork>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-path,-processing,-serial,-this-escape,-classfile</arg>
-              <!-- Each run of javac is too short to gain from the JVM's second compiler, which would take one of two cores. -->
+              <!-- A javac run is too short to benefit from the C2 compiler, which would occupy a core. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
             </compilerArgs>
@@ -433,6 +437,10 @@
               <id>default-testCompile</id>
               <configuration>
                 <proc>none</proc>
+                <compileSourceRoots>
+                  <root>${project.build.testSourceDirectory}</root>
+                  <root>${maven.multiModuleProjectDirectory}/build/test-defaults/java</root>
+                </compileSourceRoots>
               </configuration>
             </execution>
           </executions>
@@ -442,12 +450,11 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- The number stands here because as a system property variable of its own it would be empty. -->
-            <argLine>${test.flags} -Dpraetor.test.process=${surefire.forkNumber}</argLine>
+            <argLine>${test.flags}</argLine>
             <forkCount>${test.processes}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <properties>
-              <configurationParameters>${test.timeouts}
+              <configurationParameters>${test.junit}
                 junit.jupiter.execution.timeout.default=5 m</configurationParameters>
             </properties>
           </configuration>
@@ -457,12 +464,11 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- The number stands here because as a system property variable of its own it would be empty. -->
-            <argLine>${test.flags} -Dpraetor.test.process=${surefire.forkNumber}</argLine>
+            <argLine>${test.flags}</argLine>
             <forkCount>${test.processes}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <properties>
-              <configurationParameters>${test.timeouts}
+              <configurationParameters>${test.junit}
                 junit.jupiter.execution.timeout.default=30 m</configurationParameters>
             </properties>
           </configuration>
@@ -487,7 +493,7 @@
           <version>3.3.1</version>
           <executions>
             <execution>
-              <!-- For modules with a jar of documentation, which name a phase before it is made. -->
+              <!-- Modules with a Javadoc jar bind this execution to a phase before package. -->
               <id>licence-of-documentation</id>
               <phase>none</phase>
               <goals>
@@ -518,7 +524,7 @@
           <artifactId>maven-assembly-plugin</artifactId>
           <version>3.8.0</version>
         </plugin>
-        <!-- Modules that are published name the next two, and get a jar of sources and one of documentation. -->
+        <!-- Published modules enable the next two plugins to get a sources jar and a Javadoc jar. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
@@ -538,7 +544,7 @@
           <version>3.12.0</version>
           <configuration>
             <additionalOptions>
-              <!-- Else each jar holds 4 MB of letters. -->
+              <!-- The fonts would add 4 MB to each jar. -->
               <option>--no-fonts</option>
             </additionalOptions>
             <additionalJOptions>
@@ -583,7 +589,7 @@
             </goals>
             <configuration>
               <version>[25,26)</version>
-              <!-- Also when Maven runs on a JDK 25: what exec runs would otherwise be the java of the PATH. -->
+              <!-- Select a toolchain even if Maven runs on JDK 25. Otherwise the exec plugin would use the java on the PATH. -->
               <useJdk>${praetor.toolchain}</useJdk>
             </configuration>
           </execution>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>praetor-bench</artifactId>
   <dependencies>
-    <!-- Only for the package `library`, which measures them. -->
+    <!-- Only for the benchmarks in the `library` package. -->
     <dependency>
       <groupId>dev.praetor</groupId>
       <artifactId>praetor-testing</artifactId>

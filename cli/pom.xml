@@ -8,6 +8,9 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>praetor-cli</artifactId>
+  <properties>
+    <test.processes>3</test.processes>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>dev.praetor</groupId>

@@ -9,6 +9,7 @@
   </parent>
   <artifactId>praetor-interop</artifactId>
   <properties>
+    <test.processes>3</test.processes>
     <test.chosen>false</test.chosen>
     <!-- The JUnit tag to leave out. Every profile below includes slow tests, since its own are slow. -->
     <test.excluded>slow</test.excluded>
@@ -75,7 +76,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- After the client above, which needs its own kind of Guava. -->
+      <!-- Must follow the client above, so that the client's Guava variant is selected. -->
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
       <scope>test</scope>
@@ -94,7 +95,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- -Dit.test=NAME chooses for each execution of the tests; the last one is enough. -->
+      <!-- -Dit.test=NAME overrides the includes of every execution, so run only the last one. -->
       <id>chosen-tests</id>
       <activation>
         <property>
@@ -113,7 +114,7 @@
       </properties>
       <dependencies>
         <dependency>
-          <!-- Packaged before these tests run, which start it as a program of its own. -->
+          <!-- Packaged before these tests run, which start it as a separate process. -->
           <groupId>dev.praetor</groupId>
           <artifactId>praetor-interop-spring</artifactId>
           <version>${project.version}</version>
@@ -123,7 +124,7 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- Consul's own tests of its Go API client, some minutes. -->
+      <!-- The test suite of Consul's Go API client. -->
       <id>go-api-suite</id>
       <properties>
         <test.excluded/>
@@ -143,7 +144,7 @@
       </build>
     </profile>
     <profile>
-      <!-- The recorded answers of a real Consul once more, with all requests inside the program carried as its RPC messages, some minutes. -->
+      <!-- Replays the transcripts again, with every internal request encoded as an RPC message. -->
       <id>recorded</id>
       <properties>
         <test.excluded/>
@@ -163,7 +164,27 @@
       </build>
     </profile>
     <profile>
-      <!-- The web page in a real browser, some minutes. -->
+      <!-- A rolling upgrade from the previous release, built from git history, and a downgrade. -Dpraetor.upgrade.from=COMMIT selects another release. -->
+      <id>upgrade</id>
+      <properties>
+        <test.excluded/>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <praetor.profile.upgrade>true</praetor.profile.upgrade>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The web UI in a real browser. -->
       <id>browser</id>
       <properties>
         <test.excluded/>
@@ -183,7 +204,7 @@
       </build>
     </profile>
     <profile>
-      <!-- The packages on fresh Debian systems, some minutes; needs root and debootstrap. -->
+      <!-- The packages on fresh Debian systems. Needs root and debootstrap. -->
       <id>packages</id>
       <properties>
         <test.excluded/>
@@ -203,7 +224,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Servers under faults, at most twenty minutes; -Dpraetor.fault.time=MINUTES and -Dpraetor.seed=N for longer runs. -->
+      <!-- Fault injection, for up to twenty minutes. -Dpraetor.fault.time=MINUTES and -Dpraetor.seed=N select other runs. -->
       <id>fault</id>
       <properties>
         <test.excluded/>
@@ -226,10 +247,11 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The borders of the modules need no packaged program; everything else starts it. -->
+        <!-- The architecture tests start no agents. Failsafe runs all other tests. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <forkCount>2</forkCount>
           <includes>
             <include>**/architecture/*Test.java</include>
           </includes>
@@ -241,14 +263,15 @@
         <configuration>
           <excludedGroups>${test.excluded}</excludedGroups>
         </configuration>
+        <!-- The tests run in three groups, by how much CPU time they need and how well they tolerate other load. -->
         <executions>
           <execution>
-            <id>one-by-one</id>
+            <!-- These keep two cores busy on their own, and some of their steps have short deadlines. -->
+            <id>exclusive</id>
             <goals>
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <!-- They keep the whole machine busy, so that others beside them would wait too long. -->
               <forkCount>1</forkCount>
               <skipITs>${test.chosen}</skipITs>
               <includes>
@@ -258,12 +281,33 @@
             </configuration>
           </execution>
           <execution>
-            <id>side-by-side</id>
+            <!-- Each of these runs several agents under load for minutes. -->
+            <id>heavy</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <forkCount>2</forkCount>
+              <skipITs>${test.chosen}</skipITs>
+              <!-- Starts the longest class first. -->
+              <runOrder>alphabetical</runOrder>
+              <includes>
+                <include>**/GoApiSuiteTest.java</include>
+                <include>**/fault/*Test.java</include>
+                <include>**/upgrade/*Test.java</include>
+              </includes>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- These mostly wait for agents, or run at a low priority. -->
+            <id>light</id>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
             <configuration>
+              <!-- Starts the long client, documentation and package tests before the short process tests. -->
+              <runOrder>alphabetical</runOrder>
               <includes>
                 <include>**/*Test.java</include>
               </includes>
@@ -271,6 +315,9 @@
                 <exclude>**/architecture/*Test.java</exclude>
                 <exclude>**/golden/*Test.java</exclude>
                 <exclude>**/BrowserTest.java</exclude>
+                <exclude>**/GoApiSuiteTest.java</exclude>
+                <exclude>**/fault/*Test.java</exclude>
+                <exclude>**/upgrade/*Test.java</exclude>
               </excludes>
             </configuration>
           </execution>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>praetor-format</artifactId>
   <name>Praetor build: format</name>
-  <description>Formats every Java file of the tree, or says which ones are not formatted. No part of the program.</description>
+  <description>Formats the Java sources, or lists the unformatted files. Not shipped.</description>
   <dependencies>
     <dependency>
       <groupId>com.palantir.javaformat</groupId>
@@ -30,7 +30,7 @@
         <executions>
           <execution>
             <id>check</id>
-            <phase>verify</phase>
+            <phase>process-classes</phase>
             <goals>
               <goal>exec</goal>
             </goals>

@@ -11,10 +11,22 @@
   <artifactId>praetor-packages</artifactId>
   <packaging>pom</packaging>
   <name>Praetor packages</name>
-  <description>The program with a Java runtime of its own, as archives and as Debian packages, in target.</description>
+  <description>Archives, Debian packages and container images that bundle a Java runtime.</description>
+  <properties>
+    <!-- Tells make.sh what Maven was asked for, so that a plain `mvn verify` does not build packages that it would not test. -->
+    <packages.goals>goals ${session.goals}</packages.goals>
+  </properties>
+  <profiles>
+    <profile>
+      <id>packages</id>
+      <properties>
+        <packages.goals>package</packages.goals>
+      </properties>
+    </profile>
+  </profiles>
   <dependencies>
     <dependency>
-      <!-- Unpacked before, in its target folder. -->
+      <!-- Orders the build: the packages are created from this module's target directory. -->
       <groupId>dev.praetor</groupId>
       <artifactId>praetor-distribution</artifactId>
       <version>${project.version}</version>
@@ -70,6 +82,7 @@
                 <argument>${maven.multiModuleProjectDirectory}/build/distribution/target/praetor</argument>
                 <argument>${project.build.directory}</argument>
                 <argument>${project.version}</argument>
+                <argument>${packages.goals}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -6,8 +6,8 @@
   <artifactId>praetor-interop-spring</artifactId>
   <version>0.1.0-SNAPSHOT</version>
   <name>Praetor interop: a Spring Cloud Consul application</name>
-  <description>An application as a user of Spring Cloud Consul writes it, started by SpringCloudTest against the packaged program. Built on its own,
-    without the rules of this build, with `mvn package` in this folder or with the profile `spring` of the whole build.</description>
+  <description>A typical Spring Cloud Consul application, which SpringCloudTest runs against Praetor. It does not use the root POM as its
+    parent. Build it with `mvn package` in this directory, or with the `spring` profile.</description>
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>

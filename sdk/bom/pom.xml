@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- Without the parent of the other modules: who imports this would import the versions of all libraries from there. -->
+  <!-- Has no parent, because importing this BOM would also import all of the parent's library versions. -->
   <groupId>dev.praetor</groupId>
   <artifactId>praetor-bom</artifactId>
   <version>0.1.0-SNAPSHOT</version>
@@ -41,7 +41,7 @@
   </dependencyManagement>
   <profiles>
     <profile>
-      <!-- Signs the artifacts with the default key of gpg, as Maven Central requires. -->
+      <!-- Signs the artifacts with gpg's default key, as Maven Central requires. -->
       <id>release</id>
       <build>
         <plugins>

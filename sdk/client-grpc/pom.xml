@@ -10,7 +10,7 @@
   </parent>
   <artifactId>praetor-client-grpc</artifactId>
   <name>Praetor for gRPC</name>
-  <description>Finds the servers of gRPC channels in a Praetor or Consul cluster. Needs Java 17.</description>
+  <description>A gRPC name resolver that discovers services in a Praetor or Consul cluster. Requires Java 17.</description>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
   </properties>
@@ -26,7 +26,7 @@
       <version>${grpc.version}</version>
     </dependency>
     <dependency>
-      <!-- Only annotations: whoever uses the client need not have them. -->
+      <!-- Annotations only; applications do not need them. -->
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
@@ -52,7 +52,7 @@
             <id>default-compile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- The documentation of what users see has no gaps. -->
+                <!-- Checks the Javadoc of the public API. -->
                 <arg>-Xdoclint:all/protected</arg>
               </compilerArgs>
             </configuration>

@@ -10,13 +10,14 @@
   </parent>
   <artifactId>praetor-client</artifactId>
   <name>Praetor client for Java</name>
-  <description>Keys, services, configuration and locks of a Praetor or Consul cluster. Needs Java 17 and no other library.</description>
+  <description>A Java client for Praetor and Consul: key/value store, service discovery, configuration and locks. Requires Java 17 and has no
+    dependencies.</description>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
   </properties>
   <dependencies>
     <dependency>
-      <!-- Only annotations: whoever uses the client need not have them. -->
+      <!-- Annotations only; applications do not need them. -->
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
@@ -42,7 +43,7 @@
             <id>default-compile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- The documentation of what users see has no gaps. -->
+                <!-- Checks the Javadoc of the public API. -->
                 <arg>-Xdoclint:all,-missing</arg>
                 <arg>-Xdoclint/package:dev.praetor.client</arg>
               </compilerArgs>
@@ -51,7 +52,7 @@
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <!-- As they run, see below. -->
+              <!-- Matches the Surefire setting below. -->
               <useModulePath>false</useModulePath>
             </configuration>
           </execution>
@@ -61,7 +62,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Tests look at packages that the module keeps to itself. -->
+          <!-- The tests use packages that the module does not export. -->
           <useModulePath>false</useModulePath>
         </configuration>
       </plugin>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>praetor-testing</artifactId>
   <name>Praetor for tests</name>
-  <description>A server or a cluster inside of tests, without containers. Needs Java 17, and beside it a Java 25 for the server.</description>
+  <description>Runs a Praetor server or cluster in tests, without containers. Requires Java 17, plus an installed Java 25 for the server.</description>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
   </properties>
@@ -21,13 +21,13 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <!-- Whoever writes tests has a version of their own, 5 or 6. -->
+      <!-- Applications provide their own JUnit, version 5 or 6. -->
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- Runs the examples of the documentation. -->
+      <!-- Runs the examples from the documentation. -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
@@ -62,7 +62,7 @@
             <id>default-compile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- The documentation of what users see has no gaps. -->
+                <!-- Checks the Javadoc of the public API. -->
                 <arg>-Xdoclint:all,-missing</arg>
                 <arg>-Xdoclint/package:dev.praetor.testing</arg>
               </compilerArgs>
@@ -75,7 +75,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
-            <!-- The server's jar inside is compressed already, and to do so twice would delay the first start by a fifth of a second. -->
+            <!-- The nested server jar is already compressed. Compressing it again would add 200 ms to the first start. -->
             <compress>false</compress>
             <manifestEntries>
               <Automatic-Module-Name>dev.praetor.testing</Automatic-Module-Name>
@@ -109,7 +109,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <dependencies>
           <dependency>
-            <!-- So that it is built before this module. -->
+            <!-- Makes Maven build it before this module. -->
             <groupId>dev.praetor</groupId>
             <artifactId>praetor-embedded</artifactId>
             <version>${project.version}</version>
@@ -124,7 +124,7 @@
         </dependencies>
         <executions>
           <execution>
-            <!-- The server is a file inside of this jar and no dependency, so that it never meets the classes of an application. -->
+            <!-- The server is a nested jar instead of a dependency, so that it cannot conflict with an application's classes. -->
             <id>server</id>
             <phase>process-resources</phase>
             <goals>

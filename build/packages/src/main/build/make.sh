@@ -1,7 +1,7 @@
 #!/bin/sh
-# make.sh DISTRIBUTION TARGET VERSION: builds the archives, Debian packages and container images with a bundled Java
-# runtime into TARGET, for x86-64 and arm64. arm64 needs a JDK 25 for that platform with a `jmods` directory, either in
-# PRAETOR_JDK_ARM64 or under /usr/lib/jvm. Without one, arm64 is skipped with a notice.
+# make.sh DISTRIBUTION TARGET VERSION [MAVEN_GOALS]: builds the archives, Debian packages and container images with a
+# bundled Java runtime into TARGET, for x86-64 and arm64. arm64 needs a JDK 25 for that platform with a `jmods`
+# directory, either in PRAETOR_JDK_ARM64 or under /usr/lib/jvm. Without one, arm64 is skipped with a notice.
 set -e
 program=$1 target=$2 version=$3
 here=${0%/*}
@@ -33,6 +33,14 @@ make() {
     wait "$archive"
     wait "$image"
 }
+
+case ${4-} in
+    *package* | *install* | *deploy*) ;;
+    *verify*)
+        say 'skipped; run "mvn package" to build them, or "mvn verify -Ppackages" to build and test them'
+        exit
+        ;;
+esac
 
 make x64 amd64 ''
 for jdk in "${PRAETOR_JDK_ARM64:-/nowhere}" /usr/lib/jvm/*-25-*arm64; do
