@@ -26,19 +26,22 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class BrokenBuildTest {
 
+    /** Fixed, because the checker is under test here, not the servers. */
+    private static final long SEED = 1;
+
     @TempDir
     private Path directory;
 
     /** The disk reports syncs that never happened, so the server acknowledges writes that are not durable. */
     @Test
-    void acknowledgingBeforeTheDiskHasItIsFoundOut() throws IOException, InterruptedException {
+    void detectsWritesAcknowledgedBeforeSync() throws IOException, InterruptedException {
         Profile.require("fault");
         try (Cluster cluster = Cluster.start(Layout.of(1, false, 0, true), directory)) {
             Settings.require(cluster.hasDisksInHand() ? "" : "disks cannot be made to lie on this machine");
             ServerProcess server = cluster.servers().getFirst();
             DiskAndClock disk = server.faults().orElseThrow();
             disk.lieAboutSyncs();
-            try (Workload workload = Workload.start(cluster, new SplittableRandom(Settings.seed()))) {
+            try (Workload workload = Workload.start(cluster, new SplittableRandom(SEED))) {
                 // Kill before the next snapshot, which would be lost entirely and prevent the restart.
                 letPass(Duration.ofSeconds(3));
                 server.kill();
@@ -46,7 +49,7 @@ final class BrokenBuildTest {
                 disk.tellTheTruth();
                 server.start();
                 cluster.awaitWritable(Duration.ofSeconds(60));
-                Judgement judgement = foundOut(workload.judge());
+                Judgement judgement = assertViolations(workload.judge());
                 assertThat(judgement.violations())
                         .anySatisfy(violation -> assertThat(violation).startsWith("ACKNOWLEDGED WRITES LOST"))
                         .anySatisfy(violation -> assertThat(violation).startsWith("NOT LINEARIZABLE"));
@@ -56,13 +59,13 @@ final class BrokenBuildTest {
 
     /** The leader of three servers treats its own vote as a quorum, so it acknowledges uncommitted writes. */
     @Test
-    void acknowledgingBeforeTheQuorumHasItIsFoundOut() throws IOException, InterruptedException {
+    void detectsWritesAcknowledgedWithoutQuorum() throws IOException, InterruptedException {
         Profile.require("fault");
         Settings.require(Cluster.networkRefusal());
         Map<String, String> environment =
                 Map.of("JAVA_TOOL_OPTIONS", "-javaagent:" + EarlyCommit.jar(directory.resolve("early-commit.jar")));
         try (Cluster cluster = Cluster.start(new Layout(3, true, 0, false, 5, environment, List.of()), directory);
-                Workload workload = Workload.start(cluster, new SplittableRandom(Settings.seed()))) {
+                Workload workload = Workload.start(cluster, new SplittableRandom(SEED))) {
             assertThat(cluster.servers())
                     .allSatisfy(server -> assertThat(server.log()).contains("BROKEN ON PURPOSE"));
             for (int round = 0; round < 3; round++) {
@@ -76,7 +79,7 @@ final class BrokenBuildTest {
                 cluster.heal();
                 cluster.awaitWritable(Duration.ofSeconds(90));
             }
-            foundOut(workload.judge());
+            assertViolations(workload.judge());
         }
     }
 
@@ -90,7 +93,7 @@ final class BrokenBuildTest {
         }
     }
 
-    private static Judgement foundOut(Judgement judgement) {
+    private static Judgement assertViolations(Judgement judgement) {
         System.err.println("=== broken build ===\n" + judgement.report());
         assertThat(judgement.violations()).isNotEmpty();
         return judgement;

@@ -10,7 +10,7 @@ import java.time.Duration;
  */
 final class Settings {
 
-    /** The default time for fault injection, as used in CI. Excludes startup and history checking. */
+    /** The default time for fault injection. Excludes startup and history checking. */
     private static final long MINUTES = 13;
 
     private Settings() {}
@@ -25,8 +25,9 @@ final class Settings {
         return nemesis.name().matches(System.getProperty("praetor.fault.kinds", ".*"));
     }
 
+    /** Returns {@code praetor.seed}, or else {@code praetor.fault.seed}, which CI derives from the commit. */
     static long seed() {
-        return Long.getLong("praetor.seed", 1);
+        return Long.getLong("praetor.seed", Long.getLong("praetor.fault.seed", 1));
     }
 
     /** Returns a fraction of the total time. */
