@@ -2,6 +2,7 @@ package dev.praetor.server.members;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.TestSpeedup;
 import dev.praetor.base.time.Timers;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.route.Methods;
@@ -65,7 +66,7 @@ public final class ServerRebalancer implements AutoCloseable {
 
     /** Schedules the first round, one period from now. */
     public void begin() {
-        timers.schedule(PERIOD.plusNanos(random.nextLong(JITTER.toNanos())), this::round);
+        timers.schedule(TestSpeedup.shorten(PERIOD.plusNanos(random.nextLong(JITTER.toNanos()))), this::round);
     }
 
     private void round() {
