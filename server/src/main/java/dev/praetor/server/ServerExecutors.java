@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads of a server running inside an agent: two for watches, two for long reads and one for leader duties, all
- * daemons. Timers are shared with the agent. After closing, watch and duty tasks are discarded, because in-flight
+ * The threads of a server running inside an agent: two for watches, two for long reads and one for leader tasks, all
+ * daemons. Timers are shared with the agent. After closing, watch and leader tasks are discarded, because in-flight
  * responses can still submit them. Long reads are rejected so that the caller gets an error.
  */
 final class ServerExecutors implements AutoCloseable {

@@ -190,7 +190,7 @@ public final class ServerNode implements AutoCloseable {
      * @param timers driven by the clock; must outlive the server
      * @param pools the gossip pools; must outlive the server
      * @param log receives Raft metrics
-     * @param duties receives the timings of leader duties
+     * @param duties receives the timings of leader tasks
      * @param links connections to other servers; {@code null} for a standalone server
      * @param fatal called on an unrecoverable error such as a full disk; the process must then exit
      * @throws dev.praetor.consensus.ConsensusStartException if the data on disk is unusable; the data is left unchanged

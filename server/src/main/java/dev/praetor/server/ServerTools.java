@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param watchExecutor evaluates watches and runs held RPCs; a few threads
  * @param readExecutor builds large read results; bounded, and rejects tasks when full
- * @param leaderExecutor runs leader duties, one task at a time
+ * @param leaderExecutor runs leader tasks, one at a time
  * @param random the source of jitter; must be thread-safe
  * @param pools the gossip pools
  * @param rule decides which servers may be Raft peers
  * @param log receives Raft metrics
- * @param duties receives the timings of leader duties
+ * @param duties receives the timings of leader tasks
  * @param links connections to other servers; {@code null} for a standalone server
  */
 public record ServerTools(

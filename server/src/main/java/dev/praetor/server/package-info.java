@@ -1,4 +1,4 @@
-/** The server: stores the cluster state, handles RPCs and, as the leader, runs background duties. */
+/** The server: stores the cluster state, handles RPCs and, as the leader, runs background tasks. */
 @NullMarked
 package dev.praetor.server;
 

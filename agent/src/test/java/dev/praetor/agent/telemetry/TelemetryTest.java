@@ -171,10 +171,10 @@ class TelemetryTest {
                 .contains("{\"Name\":\"consul.consul.cache.entries_count\",\"Value\":3,");
     }
 
-    /** Answers a call about a service as often as it is called. */
+    /** Returns the same response to every call. */
     private record Answering(Object answer) implements Router {
         @Override
-        @SuppressWarnings("unchecked") // the test asks for what it answers
+        @SuppressWarnings("unchecked") // each test passes a response of the right type
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
             return answer instanceof RuntimeException failure
                     ? Reply.failed(failure)

@@ -7,8 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A memory limit shared by caches whose entries refer to each other: tokens to authorizers, and authorizers to parsed rules. Evicting from only one of them
- * would free nothing, so all are emptied when the limit is reached. Entries that are still in use are rebuilt by the next request. Thread-safe.
+ * A memory limit shared by caches whose entries refer to each other: tokens to authorizers, and authorizers to parsed
+ * rules. Evicting from only one of them would free nothing, so all are emptied when the limit is reached. Entries that
+ * are still in use are rebuilt by the next request. Thread-safe.
  */
 final class CacheBudget {
 

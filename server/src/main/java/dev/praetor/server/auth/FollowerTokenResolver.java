@@ -10,12 +10,16 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a new token work at once on a follower. The leader acknowledges a write before the followers apply it, so a client can present a token that this server
- * does not have yet. If the leader knows such a token, the request waits until it is replicated. Permissions always come from the local state. Thread-safe.
+ * Lets a new token work at once on a follower. The leader acknowledges a write before the followers apply it, so a
+ * client can present a token that this server does not have yet. If the leader knows such a token, the request waits
+ * until it is replicated. Permissions always come from the local state. Thread-safe.
  */
 public final class FollowerTokenResolver implements TokenResolver {
 
-    /** Requests beyond this many are answered from the local state at once, so that invalid tokens cannot flood the leader. */
+    /**
+     * Requests beyond this many are served from the local state immediately, so that invalid tokens cannot flood the
+     * leader.
+     */
     static final int MAX_LOOKUPS = 256;
 
     /** Secrets created through the API are UUIDs. */

@@ -116,7 +116,7 @@ public final class GuardedCalls {
         List.copyOf(waiting).forEach(Guarded::look);
     }
 
-    /** Resolves a token again if another server has to be asked for that; {@code null} if {@link #rights} is already current. */
+    /** Resolves a token again if that requires another server; {@code null} if {@link #rights} is already current. */
     @Nullable
     Reply<Permissions> refresh(String token) {
         return tokens.ask(token);

@@ -18,9 +18,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
- * Resolves the tokens of open streams once a second. This catches the changes that no local log entry announces: a token expires, or it changes in the primary
- * datacenter and is not replicated here. Each token is resolved once however many streams use it, and the primary datacenter is queried only when the cached token
- * is older than {@code acl.token_ttl}.
+ * Resolves the tokens of open streams once a second. This catches the changes that no local log entry announces: a
+ * token expires, or it changes in the primary datacenter and is not replicated here. Each token is resolved once
+ * however many streams use it, and the primary datacenter is queried only when the cached token is older than
+ * {@code acl.token_ttl}.
  *
  * <p>Thread-safe. This object's lock guards the streams and is not held during callbacks.
  */

@@ -11,8 +11,8 @@ import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.table.StateReader;
 
 /**
- * Checks permissions on the stored catalog rows that a request refers to. The catalog finds rows by ID and in any letter case, while ACL rules match names
- * exactly, so the name in a request does not say which row it touches.
+ * Checks permissions on the stored catalog rows that a request refers to. The catalog finds rows by ID and in any
+ * letter case, while ACL rules match names exactly, so the name in a request does not say which row it touches.
  *
  * <p>Every method throws {@link RpcException} if the permission is missing.
  */

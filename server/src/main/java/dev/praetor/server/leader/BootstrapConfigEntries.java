@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the entries of {@code config_entries.bootstrap} that do not exist yet. An entry can depend on others, so they are written in dependency order of their
- * kinds, and rejected ones are retried as long as a pass stores something. Thread-safe.
+ * Writes the entries of {@code config_entries.bootstrap} that do not exist yet. An entry can depend on others, so they
+ * are written in dependency order of their kinds, and rejected ones are retried as long as a pass stores something.
+ * Thread-safe.
  */
 public final class BootstrapConfigEntries implements LeaderDuty {
 
@@ -44,7 +45,10 @@ public final class BootstrapConfigEntries implements LeaderDuty {
                 .toList();
     }
 
-    /** Protocols come before the chains that need them: once a resolver links two services, their protocols cannot change one at a time. */
+    /**
+     * Protocols come before the chains that need them: once a resolver links two services, their protocols cannot
+     * change one at a time.
+     */
     private static int rank(ConfigEntry entry) {
         return switch (EntryKind.of(entry)) {
             case MESH, JWT_PROVIDER -> 0;

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the leader's duties with a term and stops them with it, and logs who leads. A duty that throws is restarted and does not affect the others. State is owned by the leader's
- * executor, which runs one task at a time.
+ * Starts the leader's tasks with a term and stops them with it, and logs who leads. A task that throws is restarted and
+ * does not affect the others. State is owned by the leader's executor, which runs one task at a time.
  */
 public final class LeaderDuties {
 
@@ -27,7 +27,7 @@ public final class LeaderDuties {
     private long term;
 
     /**
-     * @param executor runs one task at a time, including the duties
+     * @param executor runs the work of all leader tasks, one item at a time
      * @param nodeNames resolves a Raft peer's ID to its node name
      */
     public LeaderDuties(Executor executor, Timers timers, UnaryOperator<String> nodeNames) {
@@ -37,10 +37,11 @@ public final class LeaderDuties {
     }
 
     /**
-     * Adds a duty during setup, before the first call of {@link #leadership}. Duties start in the order in which they were added and stop in reverse.
+     * Adds a task during setup, before the first call of {@link #leadership}. Tasks start in the order in which they
+     * were added and stop in reverse.
      *
-     * @param name identifies the duty in the log and in the metric {@code task.failed}
-     * @param factory creates the duty from the executor that it must use; a task that throws on that executor restarts the duty
+     * @param name identifies the task in the log and in the metric {@code task.failed}
+     * @param factory creates the task from the executor that it must use; an exception on that executor restarts it
      */
     public <D extends LeaderDuty> D add(String name, Function<Executor, D> factory) {
         SupervisedDuty supervised = new SupervisedDuty(name, executor, timers);

@@ -12,7 +12,7 @@ public interface LeaderDuty {
      */
     void start(long term);
 
-    /** Called when the whole state is replaced during this server's term. Restarts the duty by default. */
+    /** Called when the whole state is replaced during this server's term. Restarts the task by default. */
     default void restored(long term) {
         stop();
         start(term);

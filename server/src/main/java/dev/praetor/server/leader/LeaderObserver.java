@@ -2,7 +2,7 @@ package dev.praetor.server.leader;
 
 import dev.praetor.model.wire.Unsigned;
 
-/** Receives metrics on leader duties and replication. Called from any thread; must return quickly. */
+/** Receives metrics on leader tasks and replication. Called from any thread; must return quickly. */
 @FunctionalInterface
 public interface LeaderObserver {
 

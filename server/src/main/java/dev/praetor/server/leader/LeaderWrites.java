@@ -8,7 +8,7 @@ import dev.praetor.state.command.CommandType;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
-/** Submits a duty's writes within its term. Thread-safe. */
+/** Submits a task's writes within its term. Thread-safe. */
 public final class LeaderWrites {
 
     private final Consensus consensus;
@@ -18,7 +18,7 @@ public final class LeaderWrites {
     }
 
     /**
-     * Proposes a command. A failure is logged only if this server is still the leader, since duties stop when the term
+     * Proposes a command. A failure is logged only if this server is still the leader, since tasks stop when the term
      * ends.
      *
      * @param done called once, on any thread, with whether the command was applied

@@ -81,7 +81,7 @@ public final class RemovalReaper implements LeaderDuty {
         cancelTimer();
     }
 
-    /** Ensures that there is at most one timer, even if the duty restarts during a pass. */
+    /** Ensures that there is at most one timer, even if the task restarts during a pass. */
     private void cancelTimer() {
         if (next != null) {
             next.cancel();

@@ -7,8 +7,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one leader duty and restarts it when it throws. The failure may have broken the duty's timer chain or left its state half updated, so the duty is
- * stopped and started again after a delay that doubles with each failure in a term. Owned by the leader's executor.
+ * Runs one leader task and restarts it when it throws. The failure may have broken the task's timer chain or left its
+ * state half updated, so the task is stopped and started again after a delay that doubles with each failure in a term.
+ * Owned by the leader's executor.
  */
 final class SupervisedDuty implements LeaderDuty {
 
@@ -31,19 +32,19 @@ final class SupervisedDuty implements LeaderDuty {
         this.timers = timers;
     }
 
-    /** Returns the executor that the duty must use so that its failures are detected. Thread-safe. */
+    /** Returns the executor that the task must use so that its failures are detected. Thread-safe. */
     Executor executor() {
         return task -> executor.execute(() -> run(task));
     }
 
-    /** Sets the duty, once, before the first term. */
+    /** Sets the task, once, before the first term. */
     void supervise(LeaderDuty supervised) {
         duty = supervised;
     }
 
     private LeaderDuty duty() {
         if (duty == null) {
-            throw new IllegalStateException("leader duty " + name + " was not set");
+            throw new IllegalStateException("leader task " + name + " was not set");
         }
         return duty;
     }

@@ -104,7 +104,7 @@ public final class TokenReaper implements LeaderDuty {
         cancelTimer();
     }
 
-    /** Ensures that there is at most one timer, even if the duty restarts while a command is in flight. */
+    /** Ensures that there is at most one timer, even if the task restarts while a command is in flight. */
     private void cancelTimer() {
         if (next != null) {
             next.cancel();

@@ -1,5 +1,5 @@
 /**
- * The leader's background duties, such as expiring sessions, reaping tombstones and reconciling members with the
+ * The leader's background tasks, such as expiring sessions, reaping tombstones and reconciling members with the
  * catalog.
  */
 @NullMarked

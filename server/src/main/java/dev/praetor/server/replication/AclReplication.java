@@ -15,7 +15,7 @@ public final class AclReplication {
 
     private AclReplication() {}
 
-    /** Returns the replication duties, all running on the executor in {@code tools}. */
+    /** Returns the replication tasks, all running on the executor in {@code tools}. */
     static List<LeaderDuty> duties(ReplicationTools tools, AclReplicationTracker status) {
         return factories(tools, status).values().stream()
                 .map(factory -> factory.apply(tools.executor()))
@@ -23,7 +23,7 @@ public final class AclReplication {
     }
 
     /**
-     * Returns factories for the duties by name, each taking the executor to run on. Empty in the primary datacenter.
+     * Returns factories for the tasks by name, each taking the executor to run on. Empty in the primary datacenter.
      */
     public static Map<String, Function<Executor, LeaderDuty>> factories(
             ReplicationTools tools, AclReplicationTracker status) {

@@ -55,8 +55,8 @@ public final class Replication {
     }
 
     /**
-     * Passes the name and factory of each leader task to a consumer. The tasks replicate from the primary datacenter and
-     * report the local mesh gateways.
+     * Passes the name and factory of each leader task to a consumer. The tasks replicate from the primary datacenter
+     * and report the local mesh gateways.
      */
     public void forEachLeaderTask(BiConsumer<String, Function<Executor, ? extends LeaderDuty>> tasks) {
         if (acl.enabled()) {

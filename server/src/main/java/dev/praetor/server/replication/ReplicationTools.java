@@ -22,7 +22,7 @@ public record ReplicationTools(
         Executor executor,
         LeaderObserver figures) {
 
-    /** The same tools with the executor of one duty. */
+    /** Returns a copy that uses the executor of one leader task. */
     ReplicationTools on(Executor dutyExecutor) {
         return new ReplicationTools(settings, primary, consensus, clock, timers, dutyExecutor, figures);
     }

@@ -133,7 +133,7 @@ public final class Replicator<S, R> implements LeaderDuty {
         after(pause, this::begin);
     }
 
-    /** Runs a step after a delay, unless the duty is started or stopped in the meantime. */
+    /** Runs a step after a delay, unless the task is started or stopped in the meantime. */
     private void after(Duration pause, Runnable step) {
         long mine = turn;
         next = tools.timers()

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the memory of all RPC requests that are being handled or parked as blocking queries. Small requests that do not block are not counted, so they are
- * still served when the limit is reached. Thread-safe.
+ * Bounds the memory of all RPC requests that are being handled or parked as blocking queries. Small requests that do
+ * not block are not counted, so they are still served when the limit is reached. Thread-safe.
  */
 final class CallMemory {
 

@@ -60,7 +60,8 @@ public final class Services {
         /**
          * Adds a method that is not always available.
          *
-         * @param precondition runs before the permission check; throws {@link RpcException} if the method is unavailable
+         * @param precondition runs before the permission check; throws {@link RpcException} if the method is
+         *     unavailable
          */
         public <Q, R> Builder add(Method<Q, R> method, Runnable precondition, ServiceMethod<Q, R> service) {
             ServiceMethod<Q, R> enforcing = (request, permissions) -> {

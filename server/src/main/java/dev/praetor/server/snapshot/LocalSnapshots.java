@@ -168,7 +168,7 @@ public final class LocalSnapshots implements SnapshotService {
             return;
         }
         LOG.info("restored snapshot");
-        // Respond only after the leader duties have restarted for the new state.
+        // Respond only after the leader tasks have restarted for the new state.
         leaderExecutor.execute(() -> reply.succeed(Restored.DONE));
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class GuardedCallsTest {
 
     private static final ServiceMethod<String, String> UNREACHED = (request, rights) -> {
-        throw new AssertionError("called without rights");
+        throw new AssertionError("called without permissions");
     };
 
     /** A request can arrive before a new cluster's leader has created the configured initial token. */

@@ -32,8 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * No log entry can stop a server. Generated and mutated input of every command type goes through validation, or straight into the log: nothing throws, a
- * rejected command changes nothing, a follower stays equal to the leader, and the state can be saved and restored.
+ * No log entry can stop a server. Generated and mutated input of every command type goes through validation, or
+ * straight into the log: nothing throws, a rejected command changes nothing, a follower stays equal to the leader, and
+ * the state can be saved and restored.
  *
  * <p>{@code -Dpraetor.fuzz.clusters=N} runs longer.
  */

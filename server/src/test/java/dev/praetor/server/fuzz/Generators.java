@@ -103,7 +103,10 @@ import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** Generates plausible input for every command type, over few names so that commands interact. The same seed gives the same input. */
+/**
+ * Generates plausible input for every command type, over few names so that commands interact. The same seed gives the
+ * same input.
+ */
 final class Generators {
 
     static final String ROOT = "aaaaaaaa-0000-4000-8000-00000000000f";

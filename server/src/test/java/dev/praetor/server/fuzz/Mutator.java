@@ -16,7 +16,10 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Changes one field of a request, at any depth, or some of its encoded bytes. It uses reflection, so new fields are covered automatically. */
+/**
+ * Changes one field of a request, at any depth, or some of its encoded bytes. It uses reflection, so new fields are
+ * covered automatically.
+ */
 final class Mutator {
 
     private static final List<String> TEXTS = List.of(
@@ -95,7 +98,10 @@ final class Mutator {
         return changed;
     }
 
-    /** Returns a copy with one component changed. A copy that its constructor rejects cannot be decoded either, so the original is returned. */
+    /**
+     * Returns a copy with one component changed. A copy that its constructor rejects cannot be decoded either, so the
+     * original is returned.
+     */
     @SuppressWarnings("unchecked") // the copy has the class of the original
     <R extends Record> R mutate(R record) {
         RecordComponent[] components = record.getClass().getRecordComponents();

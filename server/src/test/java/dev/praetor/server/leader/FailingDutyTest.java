@@ -13,19 +13,19 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
-/** A leader duty that throws is counted and restarted, and the others keep running. */
+/** A leader task that throws is counted and restarted, and the others keep running. */
 final class FailingDutyTest {
 
     private final ManualTimers timers = new ManualTimers(new ManualClock());
     private final LeaderDuties duties = new LeaderDuties(new RunToCompletion(), timers, id -> id);
 
-    private static final class Duty implements LeaderDuty {
+    private static final class FakeTask implements LeaderDuty {
 
         final Executor executor;
         final List<String> calls = new ArrayList<>();
         boolean broken;
 
-        Duty(Executor executor) {
+        FakeTask(Executor executor) {
             this.executor = executor;
         }
 
@@ -49,8 +49,8 @@ final class FailingDutyTest {
 
     @Test
     void retriesAFailingStartWithBackoffWhileTheOthersRun() {
-        Duty failing = duties.add("failing_start", Duty::new);
-        Duty healthy = duties.add("healthy", Duty::new);
+        FakeTask failing = duties.add("failing_start", FakeTask::new);
+        FakeTask healthy = duties.add("healthy", FakeTask::new);
         failing.broken = true;
 
         duties.leadership(new Leadership(7, "self", true));
@@ -68,7 +68,7 @@ final class FailingDutyTest {
 
     @Test
     void restartsADutyOnceWhenItsTasksThrow() {
-        Duty duty = duties.add("failing_task", Duty::new);
+        FakeTask duty = duties.add("failing_task", FakeTask::new);
         duties.leadership(new Leadership(7, "self", true));
 
         for (int count = 0; count < 3; count++) {
@@ -84,8 +84,8 @@ final class FailingDutyTest {
 
     @Test
     void stopsAllDutiesAndRetriesWhenLeadershipIsLost() {
-        Duty healthy = duties.add("healthy", Duty::new);
-        Duty failing = duties.add("failing_stop", Duty::new);
+        FakeTask healthy = duties.add("healthy", FakeTask::new);
+        FakeTask failing = duties.add("failing_stop", FakeTask::new);
         failing.broken = true;
         duties.leadership(new Leadership(7, "self", true));
 

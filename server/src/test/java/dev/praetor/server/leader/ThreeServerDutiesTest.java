@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Leader duties continue after a leader change and converge on all servers: semantics.md 2.9, 2.10, 3.2, 4.9. */
+/** Leader tasks continue after a leader change and converge on all servers: semantics.md 2.9, 2.10, 3.2, 4.9. */
 class ThreeServerDutiesTest {
 
     private static final String ID = "22222222-2222-3333-4444-555555555555";

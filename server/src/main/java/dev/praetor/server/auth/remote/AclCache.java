@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Caches ACL responses by ID or secret. Bounded in entries and in bytes; evicts the least recently used entry when full. Thread-safe. */
+/**
+ * Caches ACL responses by ID or secret. Bounded in entries and in bytes; evicts the least recently used entry when
+ * full. Thread-safe.
+ */
 final class AclCache<T> {
 
     private static final int MAX_ENTRIES = 16_384;

@@ -118,7 +118,10 @@ public final class RemoteTokenResolver {
                 "ACL not found: the token has " + token.length() + " characters, the limit is " + MAX_TOKEN_LENGTH);
     }
 
-    /** Whether permissions come from {@code acl.down_policy} because no server responded, and so say nothing about the token. */
+    /**
+     * Whether permissions come from {@code acl.down_policy} because no server responded, and so say nothing about the
+     * token.
+     */
     public static boolean isFallback(Permissions rights) {
         return rights.accessorId().equals(UNREACHABLE);
     }

@@ -15,8 +15,9 @@ import dev.praetor.state.config.GetConfigEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and deletes config entries after checking permissions on the stored entry. If the token is limited to some names, the command is a check-and-set
- * against the entry that was checked, and is repeated on a conflict: a concurrent write cannot put a protected entry in its way. Thread-safe.
+ * Writes and deletes config entries after checking permissions on the stored entry. If the token is limited to some
+ * names, the command is a check-and-set against the entry that was checked, and is repeated on a conflict: a concurrent
+ * write cannot put a protected entry in its way. Thread-safe.
  */
 final class CheckedWrites {
 
@@ -29,7 +30,7 @@ final class CheckedWrites {
     /**
      * Writes an entry.
      *
-     * @param cas whether the caller asked for a check-and-set against the entry's modify index
+     * @param cas whether the caller requested a check-and-set against the entry's modify index
      * @return false if that check failed
      */
     Reply<Boolean> upsert(String datacenter, ConfigEntry entry, boolean cas, Permissions rights) {

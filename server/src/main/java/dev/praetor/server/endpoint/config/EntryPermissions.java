@@ -46,7 +46,8 @@ final class EntryPermissions {
     }
 
     /**
-     * Checks the stored name of an entry that was found under the requested name. The error gives the requested name, which the caller already knows.
+     * Checks the stored name of an entry that was found under the requested name. The error gives the requested name,
+     * which the caller already knows.
      *
      * @throws RpcException if the token may not read the entry
      */

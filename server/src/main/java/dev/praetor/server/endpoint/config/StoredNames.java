@@ -12,8 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks permissions on the service name that a request actually reaches. Config entries are looked up in any letter case, but ACL rules match exactly, so a
- * check of the requested name alone would let {@code DB} pass a rule that denies {@code db}.
+ * Checks permissions on the service name that a request actually reaches. Config entries are looked up in any letter
+ * case, but ACL rules match exactly, so a check of the requested name alone would let {@code DB} pass a rule that
+ * denies {@code db}.
  */
 public final class StoredNames {
 
@@ -24,8 +25,8 @@ public final class StoredNames {
     private StoredNames() {}
 
     /**
-     * Whether a token may write the entry of a service. It needs permission on the name of the stored entry. A new entry would apply to the registered services of
-     * that name, so it needs permission on those.
+     * Whether a token may write the entry of a service. It needs permission on the name of the stored entry. A new
+     * entry would apply to the registered services of that name, so it needs permission on those.
      *
      * @param stored the entry that the write replaces; {@code null} if there is none
      */
@@ -40,7 +41,10 @@ public final class StoredNames {
         return allowsRegistered(rights, resource, Access.WRITE, name, state);
     }
 
-    /** Whether a token may route to a service: it needs read permission on the entries and the registered services that the name reaches. */
+    /**
+     * Whether a token may route to a service: it needs read permission on the entries and the registered services that
+     * the name reaches.
+     */
     static boolean mayLinkTo(Permissions rights, String service, StateSnapshot state) {
         if (rights.authorizer().allowsAll(Resource.SERVICE, Access.READ)) {
             return true;

@@ -38,9 +38,11 @@ final class IntentionPermissions {
     }
 
     /**
-     * Checks read permission on the stored name of a destination, which may differ from the requested name in letter case.
+     * Checks read permission on the stored name of a destination, which may differ from the requested name in letter
+     * case.
      *
-     * @param found the destination's intentions in order of precedence, which puts its own before those for all services
+     * @param found the destination's intentions in order of precedence, which puts its own before those for all
+     *     services
      * @throws RpcException if the token lacks it
      */
     static void requireStoredDestination(

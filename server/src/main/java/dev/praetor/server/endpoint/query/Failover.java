@@ -21,7 +21,10 @@ public final class Failover {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.prepared-query");
 
-    /** How long a target may stay silent before the next one is queried too. Gossip needs far longer to detect a hanging datacenter. */
+    /**
+     * How long a target may stay silent before the next one is queried too. Gossip needs far longer to detect a hanging
+     * datacenter.
+     */
     private static final Duration NEXT_TARGET_DELAY = Duration.ofSeconds(2);
 
     private final QuerySearch search;

@@ -23,7 +23,10 @@ final class QueryIds {
         return FindPreparedQuery.byId(state, id);
     }
 
-    /** Returns the ID of the query with exactly this name, in any letter case. A valid ID, or a name that no query has, is returned unchanged. */
+    /**
+     * Returns the ID of the query with exactly this name, in any letter case. A valid ID, or a name that no query has,
+     * is returned unchanged.
+     */
     static String resolve(StateReader state, String idOrName) {
         if (TableIds.fault(idOrName) == null) {
             return idOrName;

@@ -11,16 +11,19 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
- * Makes attempts in order until one gives an acceptable value. The next attempt starts when the newest one ends or stays silent for a delay; a silent one
- * keeps running and may still win. Guarded by this object's lock, which is not held while an attempt starts or the result is delivered.
+ * Makes attempts in order until one gives an acceptable value. The next attempt starts when the newest one ends or
+ * stays silent for a delay; a silent one keeps running and may still win. Guarded by this object's lock, which is not
+ * held while an attempt starts or the result is delivered.
  */
 final class StaggeredAttempts<T> {
 
     /**
      * The outcome of all attempts.
      *
-     * @param value the first acceptable value to arrive; if none did, that of the last attempt in order that succeeded, or else the fallback
-     * @param attempts the position of the accepted attempt, counted from 1, or the number of attempts if none was accepted
+     * @param value the first acceptable value to arrive; if none did, that of the last attempt in order that succeeded,
+     *     or else the fallback
+     * @param attempts the position of the accepted attempt, counted from 1, or the number of attempts if none was
+     *     accepted
      */
     record Result<T>(T value, int attempts) {}
 

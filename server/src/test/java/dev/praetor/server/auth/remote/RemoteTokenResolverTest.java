@@ -47,12 +47,12 @@ class RemoteTokenResolverTest {
 
         @Override
         public void remembered() {
-            seen.add("remembered");
+            seen.add("hit");
         }
 
         @Override
         public void asked() {
-            seen.add("asked");
+            seen.add("miss");
         }
     }
 
@@ -107,7 +107,7 @@ class RemoteTokenResolverTest {
         server.policy("q", "");
         assertThat(ask("t")).isEqualTo("accessor of t");
         assertThat(server.calls).containsExactly("TokenRead", "RoleResolve", "PolicyResolve");
-        assertThat(seen).containsExactly("asked", "remembered", "asked");
+        assertThat(seen).containsExactly("miss", "hit", "miss");
     }
 
     @Test

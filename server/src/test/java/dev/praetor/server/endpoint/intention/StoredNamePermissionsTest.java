@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Permissions on config entries and intentions whose stored name differs from the requested one, and the limits of intention matches. */
+/**
+ * Permissions on config entries and intentions whose stored name differs from the requested one, and the limits of
+ * intention matches.
+ */
 class StoredNamePermissionsTest {
 
     private static final String ROOT = "aaaaaaaa-0000-4000-8000-000000000001";
