@@ -5,6 +5,7 @@ import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.state.catalog.ListCheckServiceNodes;
+import dev.praetor.state.table.Scope;
 import java.util.List;
 
 /**
@@ -16,18 +17,8 @@ record Subject(ListCheckServiceNodes query, ViewRule<List<CheckServiceNode>, Lis
 
     static Subject of(SubscribeRequest request, Permissions rights) {
         return new Subject(
-                new ListCheckServiceNodes(request.key(), request.topic() == Topics.CONNECT_HEALTH),
-                request.peerName().isEmpty()
-                        ? AclFilters.HEALTHY_INSTANCES.sightOf(rights.authorizer())
-                        : new OfPeers());
-    }
-
-    /** The view of instances imported from peers. It is empty because peering is not implemented. */
-    record OfPeers() implements ViewRule<List<CheckServiceNode>, List<CheckServiceNode>> {
-
-        @Override
-        public List<CheckServiceNode> see(List<CheckServiceNode> own) {
-            return List.of();
-        }
+                new ListCheckServiceNodes(
+                        Scope.ofPeer(request.peerName()), request.key(), request.topic() == Topics.CONNECT_HEALTH),
+                AclFilters.HEALTHY_INSTANCES.sightOf(rights.authorizer()));
     }
 }
