@@ -158,6 +158,10 @@ public final class StreamedHealth implements Router, AutoCloseable {
         if (request instanceof ServiceSpecificRequest asked
                 && method.name().equals(Methods.HEALTH_SERVICE_NODES.name())
                 && isFollowed(asked)) {
+            if (!asked.peerName().isEmpty()) {
+                // Views hold only local services. Consul streams a peer's too, and clients see that in a header.
+                return new MarkedReads(others).call(method, request, caller);
+            }
             return (Reply<RpcResponse<R>>) (Reply<?>) read(asked, caller);
         }
         return others.call(method, request, caller);
@@ -172,7 +176,6 @@ public final class StreamedHealth implements Router, AutoCloseable {
         return (options.minQueryIndex() != 0 || options.useCache())
                 && !options.requireConsistent()
                 && mayFollow(asked)
-                && asked.peerName().isEmpty()
                 && (asked.datacenter().isEmpty() || asked.datacenter().equals(datacenter))
                 && !closed
                 && withoutUntil - System.nanoTime() <= 0
