@@ -172,6 +172,6 @@ record DockerEngine(DockerHost host, Deadline deadline) {
     private static CheckHttpResponse exchange(InputStream in, OutputStream out, String request, int maximum)
             throws IOException {
         out.write(request.getBytes(StandardCharsets.UTF_8));
-        return new CheckHttpResponseReader(in).read(false, maximum);
+        return CheckHttpResponse.read(in, false, maximum);
     }
 }

@@ -129,8 +129,7 @@ public final class HttpCaller {
             socket = Dialer.secure(socket, name, call.tlsSkipVerify(), tls.get(), deadline);
         }
         socket.getOutputStream().write(prepared.bytes());
-        return new CheckHttpResponseReader(socket.getInputStream())
-                .read(question.method().equals("HEAD"), call.outputMaximum());
+        return CheckHttpResponse.read(socket.getInputStream(), question.method().equals("HEAD"), call.outputMaximum());
     }
 
     private PreparedCheckRequest prepare(CheckHttpRequest question) throws IOException {

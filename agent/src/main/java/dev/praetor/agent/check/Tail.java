@@ -1,9 +1,10 @@
 package dev.praetor.agent.check;
 
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
 /** Keeps the last bytes of a stream, up to a maximum. Owned by the thread that fills it. */
-final class Tail {
+final class Tail extends OutputStream {
 
     private final byte[] ring;
     private long total;
@@ -15,7 +16,13 @@ final class Tail {
         ring = new byte[maximum];
     }
 
-    void write(byte[] bytes, int from, int length) {
+    @Override
+    public void write(int value) {
+        ring[(int) (total++ % ring.length)] = (byte) value;
+    }
+
+    @Override
+    public void write(byte[] bytes, int from, int length) {
         int skipped = Math.max(0, length - ring.length);
         total += skipped;
         int start = from + skipped;

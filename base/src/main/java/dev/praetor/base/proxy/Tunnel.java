@@ -1,6 +1,9 @@
 package dev.praetor.base.proxy;
 
-import java.io.ByteArrayOutputStream;
+import dev.praetor.base.http.BadResponseException;
+import dev.praetor.base.http.ResponseHead;
+import dev.praetor.base.http.ResponseLimits;
+import dev.praetor.base.http.ResponseReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +17,10 @@ import java.nio.charset.StandardCharsets;
 public final class Tunnel {
 
     /** The maximum size of the proxy's response in bytes. */
-    private static final int MAX_ANSWER = 64 * 1024;
+    private static final int MAX_RESPONSE_BYTES = 64 * 1024;
+
+    private static final ResponseLimits LIMITS =
+            new ResponseLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, MAX_RESPONSE_BYTES);
 
     private Tunnel() {}
 
@@ -46,39 +52,23 @@ public final class Tunnel {
         }
         out.write(request.append("\r\n").toString().getBytes(StandardCharsets.UTF_8));
         out.flush();
-        String[] status = statusLine(in).split(" ", 3);
-        if (status.length < 2 || !status[0].startsWith("HTTP/")) {
-            throw new ProxyException("malformed HTTP response from the proxy " + proxy);
-        }
-        if (!status[1].equals("200")) {
-            throw new ProxyException(status.length < 3 || status[2].isEmpty() ? status[1] : status[2]);
+        ResponseHead head = readHead(proxy, in);
+        if (head.code() != 200) {
+            throw new ProxyException(head.reason().isEmpty() ? head.status() : head.reason());
         }
     }
 
-    /** Reads the response exactly up to its final empty line, because later bytes come from the host. */
-    private static String statusLine(InputStream in) throws IOException {
-        ByteArrayOutputStream answer = new ByteArrayOutputStream();
-        int lineLength = 0;
-        while (true) {
-            int next = in.read();
-            if (next < 0) {
-                throw new EOFException("unexpected EOF");
-            }
-            answer.write(next);
-            if (answer.size() > MAX_ANSWER) {
-                throw new ProxyException("the proxy's answer is longer than " + MAX_ANSWER + " bytes");
-            }
-            if (next == '\n') {
-                if (lineLength == 0) {
-                    return answer.toString(StandardCharsets.UTF_8)
-                            .lines()
-                            .findFirst()
-                            .orElse("");
-                }
-                lineLength = 0;
-            } else if (next != '\r') {
-                lineLength++;
-            }
+    /** Reads without a buffer, because the bytes after the response come from the host. */
+    private static ResponseHead readHead(ProxyAddress proxy, InputStream in) throws IOException {
+        try {
+            return new ResponseReader(in, LIMITS).readHead();
+        } catch (EOFException closed) {
+            throw new IOException("unexpected EOF", closed);
+        } catch (BadResponseException invalid) {
+            throw new ProxyException(
+                    invalid.problem() == BadResponseException.Problem.HEAD_TOO_LARGE
+                            ? "the proxy's response is longer than " + MAX_RESPONSE_BYTES + " bytes"
+                            : "malformed HTTP response from the proxy " + proxy);
         }
     }
 }

@@ -1,7 +1,16 @@
 package dev.praetor.cli.client;
 
+import dev.praetor.base.http.BadResponseException;
+import dev.praetor.base.http.ResponseHead;
+import dev.praetor.base.http.ResponseLimits;
+import dev.praetor.base.http.ResponseReader;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +21,42 @@ import org.jspecify.annotations.Nullable;
  * @param headers keyed by lowercase name
  */
 public record AgentResponse(int status, Map<String, String> headers, byte[] body) {
+
+    private static final ResponseLimits LIMITS = new ResponseLimits(64 * 1024, Integer.MAX_VALUE, 10 << 20);
+
+    /** The size limit of a Java array. */
+    private static final int MAX_BODY_BYTES = Integer.MAX_VALUE - 8;
+
+    /**
+     * Reads a response.
+     *
+     * @param sink if not null, receives the chunks of a successful response as they arrive, and the returned body is
+     *     empty; flushed after each chunk
+     */
+    public static AgentResponse read(InputStream in, @Nullable OutputStream sink) throws IOException {
+        ResponseReader reader = new ResponseReader(new BufferedInputStream(in, 16 * 1024), LIMITS);
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        try {
+            ResponseHead head = reader.readHead();
+            if (sink != null && head.code() == 200 && head.isChunked()) {
+                reader.readBody(head, sink, Long.MAX_VALUE);
+            } else {
+                reader.readBody(head, body, MAX_BODY_BYTES);
+            }
+            return new AgentResponse(head.code(), head.headers(), body.toByteArray());
+        } catch (BadResponseException invalid) {
+            throw new IOException(describe(invalid), invalid);
+        }
+    }
+
+    private static @Nullable String describe(BadResponseException invalid) {
+        return switch (invalid.problem()) {
+            case STATUS_LINE -> "malformed HTTP response \"" + invalid.value() + "\"";
+            case LENGTH -> "malformed HTTP response: bad number \"" + invalid.value() + "\"";
+            case LINE_TOO_LONG -> "malformed HTTP response: line too long";
+            default -> invalid.getMessage();
+        };
+    }
 
     public String text() {
         return new String(body, StandardCharsets.UTF_8);

@@ -75,7 +75,7 @@ public final class ConsulClient {
                 writeFailure = e;
             }
             try {
-                return ResponseParser.read(connection.in(), null);
+                return AgentResponse.read(connection.in(), null);
             } catch (IOException e) {
                 throw writeFailure == null ? e : writeFailure;
             }
@@ -173,7 +173,7 @@ public final class ConsulClient {
                 writeFailure = e;
             }
             try {
-                return ResponseParser.read(connection.in(), sink);
+                return AgentResponse.read(connection.in(), sink);
             } catch (IOException e) {
                 throw writeFailure instanceof SSLException refused ? refused : e;
             }

@@ -1,7 +1,6 @@
 package dev.praetor.cli.training;
 
 import dev.praetor.cli.client.AgentResponse;
-import dev.praetor.cli.client.ResponseParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -89,7 +88,7 @@ final class TrainingLoad {
             AgentResponse last = new AgentResponse(0, Map.of(), new byte[0]);
             while (System.nanoTime() < deadline) {
                 out.write(next.apply(last).getBytes(StandardCharsets.US_ASCII));
-                last = ResponseParser.read(in, null);
+                last = AgentResponse.read(in, null);
             }
         } catch (IOException gone) {
             // If the agent closes a connection, training continues with one client fewer.

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP/1.1 client that opens a connection per request and follows no redirects. Responses are limited by
- * {@link #TIME} and {@link WebResponseReader#LARGEST_BODY}. Errors use Go's wording. Blocking and thread-safe.
+ * {@link #TIME} and {@link WebResponse#MAX_BODY_BYTES}. Errors use Go's wording. Blocking and thread-safe.
  */
 final class WebClient {
 
@@ -81,7 +81,7 @@ final class WebClient {
                 socket = secure(socket, url.host(), deadline);
             }
             socket.getOutputStream().write(bytes);
-            return new WebResponseReader(socket.getInputStream()).read();
+            return WebResponse.read(socket.getInputStream());
         } catch (IOException cause) {
             if (deadline.isExpired()) {
                 throw new IOException("no response within " + TIME.toSeconds() + "s", cause);

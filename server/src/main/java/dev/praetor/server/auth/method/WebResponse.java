@@ -1,7 +1,18 @@
 package dev.praetor.server.auth.method;
 
+import dev.praetor.base.http.ResponseHead;
+import dev.praetor.base.http.ResponseLimits;
+import dev.praetor.base.http.ResponseReader;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 
 /**
  * An HTTP response from an external server.
@@ -11,7 +22,35 @@ import java.util.Map;
  */
 record WebResponse(int code, String status, Map<String, String> headers, byte[] body) {
 
+    /** The largest body in bytes, before and after decompression. */
+    static final int MAX_BODY_BYTES = 1 << 20;
+
     private static final int EXCERPT_BYTES = 1024;
+
+    /** Reads a response from a connection that is not reused, and decompresses its body. */
+    static WebResponse read(InputStream in) throws IOException {
+        ResponseReader reader = new ResponseReader(new BufferedInputStream(in), ResponseLimits.DEFAULT);
+        ResponseHead head = reader.readHead();
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        reader.readBody(head, content, MAX_BODY_BYTES);
+        byte[] body = content.toByteArray();
+        String encoding = head.headers().getOrDefault("content-encoding", "");
+        boolean compressed =
+                body.length > 0 && (encoding.equalsIgnoreCase("gzip") || encoding.equalsIgnoreCase("x-gzip"));
+        return new WebResponse(head.code(), head.status(), head.headers(), compressed ? decompress(body) : body);
+    }
+
+    private static byte[] decompress(byte[] body) throws IOException {
+        try (InputStream inflated = new GZIPInputStream(new ByteArrayInputStream(body))) {
+            byte[] plain = inflated.readNBytes(MAX_BODY_BYTES + 1);
+            if (plain.length > MAX_BODY_BYTES) {
+                throw new IOException("response body of more than " + MAX_BODY_BYTES + " bytes");
+            }
+            return plain;
+        } catch (ZipException | EOFException malformed) {
+            throw new IOException("gzip: invalid response body", malformed);
+        }
+    }
 
     String header(String name) {
         return headers.getOrDefault(name, "");

@@ -146,8 +146,7 @@ final class CredentialFuzzTest {
             String message = mutated(round % 2 == 0 ? answer : other);
             succeeds(
                     message,
-                    () -> new WebResponseReader(new ByteArrayInputStream(message.getBytes(StandardCharsets.UTF_8)))
-                            .read());
+                    () -> WebResponse.read(new ByteArrayInputStream(message.getBytes(StandardCharsets.UTF_8))));
             String document = mutated(xml);
             succeeds(document, () -> XmlElement.parse(document).text("c"));
             String url = mutated("http://user@127.0.0.1:80/path?query=%20#fragment");

@@ -109,7 +109,7 @@ final class IssuerCompatibilityTest {
     @Test
     void decompressesKeysUpToTheLimit() throws Exception {
         String url = server.url() + "/keys";
-        String largest = KEYS + " ".repeat(WebResponseReader.LARGEST_BODY - KEYS.length());
+        String largest = KEYS + " ".repeat(WebResponse.MAX_BODY_BYTES - KEYS.length());
         server.answer("/keys", gzipped(largest.getBytes(UTF_8)));
         assertLogsIn(method("JWKSURL", url), TOKEN);
 

@@ -101,7 +101,7 @@ final class WebClientTest {
 
     @Test
     void limitsTheBodySize() {
-        answer("HTTP/1.1 200 OK\r\n\r\n" + "x".repeat(WebResponseReader.LARGEST_BODY + 1));
+        answer("HTTP/1.1 200 OK\r\n\r\n" + "x".repeat(WebResponse.MAX_BODY_BYTES + 1));
 
         assertThatThrownBy(this::ask).hasMessageEndingWith("response body of more than 1048576 bytes");
     }
