@@ -4,60 +4,76 @@ import dev.praetor.grpc.Status.Code;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The gRPC methods served on a port. Immutable. */
 public final class Methods {
 
-    private final Map<String, Map<String, Method>> services;
-    private final Map<String, BidiStreamHandler> dialogues;
-    private final Map<String, Status> refused;
+    /** The request size limit of methods that set none. It is enough for requests that hold only names and tokens. */
+    public static final int DEFAULT_MAX_REQUEST_BYTES = 32 * 1024;
 
-    private Methods(Builder builder) {
-        this.services = builder.services;
-        this.dialogues = builder.dialogues;
-        this.refused = builder.refused;
+    private final Map<String, Entry> methods;
+    private final Set<String> services;
+    private final Map<String, Status> disabled;
+
+    /** A method that is served. */
+    public sealed interface Entry {
+
+        /** Returns the size limit of each request message. */
+        int maxRequestBytes();
     }
 
-    /** Not thread-safe. */
+    /** A unary or server-streaming method. */
+    public record SingleRequest(Method handler, int maxRequestBytes) implements Entry {}
+
+    /** A bidirectional streaming method. */
+    public record BidiStream(BidiStreamHandler handler, int maxRequestBytes) implements Entry {}
+
+    private Methods(Builder builder) {
+        this.methods = Map.copyOf(builder.methods);
+        this.services = Set.copyOf(builder.services);
+        this.disabled = Map.copyOf(builder.disabled);
+    }
+
+    /** Adds methods by their full names, {@code package.Service/Method}. Not thread-safe. */
     public static final class Builder {
 
-        private final Map<String, Map<String, Method>> services = new TreeMap<>();
-        private final Map<String, BidiStreamHandler> dialogues = new HashMap<>();
-        private final Map<String, Status> refused = new HashMap<>();
+        private final Map<String, Entry> methods = new HashMap<>();
+        private final Set<String> services = new TreeSet<>();
+        private final Map<String, Status> disabled = new HashMap<>();
 
-        /** Adds a method by its full name, {@code package.Service/Method}. */
-        public Builder add(String name, Method method) {
-            int slash = name.indexOf('/');
-            services.computeIfAbsent(name.substring(0, slash), service -> new HashMap<>())
-                    .put(name.substring(slash + 1), method);
+        public Builder add(String name, Method handler) {
+            return add(name, DEFAULT_MAX_REQUEST_BYTES, handler);
+        }
+
+        public Builder add(String name, int maxRequestBytes, Method handler) {
+            return put(name, new SingleRequest(handler, maxRequestBytes));
+        }
+
+        public Builder add(String name, BidiStreamHandler handler) {
+            return add(name, DEFAULT_MAX_REQUEST_BYTES, handler);
+        }
+
+        public Builder add(String name, int maxRequestBytes, BidiStreamHandler handler) {
+            return put(name, new BidiStream(handler, maxRequestBytes));
+        }
+
+        private Builder put(String name, Entry entry) {
+            services.add(name.substring(0, name.indexOf('/')));
+            methods.put(name, entry);
             return this;
         }
 
-        /** Adds a bidirectional streaming method. */
-        public Builder add(String name, BidiStreamHandler dialogue) {
-            dialogues.put(name, dialogue);
-            return add(name, (_, responder) -> responder.end(Status.OK));
-        }
-
-        /** Returns the names of the services added so far. */
+        /** Returns the sorted names of the services added so far. */
         public List<String> services() {
-            return List.copyOf(services.keySet());
-        }
-
-        /** Returns the names of the added services and the given ones, sorted. */
-        public List<String> servicesWith(List<String> more) {
-            return Stream.concat(services.keySet().stream(), more.stream())
-                    .sorted()
-                    .toList();
+            return List.copyOf(services);
         }
 
         /** Adds a known but disabled service. All of its methods fail with the given status. */
-        public Builder refuse(String service, Status status) {
-            refused.put(service, status);
+        public Builder disable(String service, Status status) {
+            disabled.put(service, status);
             return this;
         }
 
@@ -66,40 +82,30 @@ public final class Methods {
         }
     }
 
+    /** Returns the full names of all methods. */
+    public Set<String> names() {
+        return methods.keySet();
+    }
+
     /**
-     * Returns Consul's error for a path that is not served, or {@code null} if it is served.
+     * Returns the method for a path, or {@code null} if it is not served.
      *
      * @param path {@code /package.Service/Method}
      */
-    public @Nullable Status refusal(String path) {
+    public @Nullable Entry find(String path) {
+        return path.startsWith("/") ? methods.get(path.substring(1)) : null;
+    }
+
+    /** Returns Consul's error for a path that is not served. */
+    public Status notFound(String path) {
         int slash = path.lastIndexOf('/');
         if (slash <= 0 || path.charAt(0) != '/') {
             return new Status(Code.UNIMPLEMENTED, "malformed method name: \"" + path + "\"");
         }
         String service = path.substring(1, slash);
-        Status refusal = refused.get(service);
-        if (refusal != null) {
-            return refusal;
-        }
-        Map<String, Method> methods = services.get(service);
-        if (methods == null) {
-            return new Status(Code.UNIMPLEMENTED, "unknown service " + service);
-        }
-        String name = path.substring(slash + 1);
-        return methods.containsKey(name)
-                ? null
-                : new Status(Code.UNIMPLEMENTED, "unknown method " + name + " for service " + service);
-    }
-
-    /** Returns the bidirectional handler for a path, or {@code null} if the method takes a single request. */
-    public @Nullable BidiStreamHandler dialogue(String path) {
-        return dialogues.get(path.substring(1));
-    }
-
-    /** Returns the handler for a path that is served. */
-    public Method method(String path) {
-        int slash = path.lastIndexOf('/');
-        Map<String, Method> methods = services.getOrDefault(path.substring(1, slash), Map.of());
-        return Objects.requireNonNull(methods.get(path.substring(slash + 1)), path);
+        String message = services.contains(service)
+                ? "unknown method " + path.substring(slash + 1) + " for service " + service
+                : "unknown service " + service;
+        return disabled.getOrDefault(service, new Status(Code.UNIMPLEMENTED, message));
     }
 }

@@ -13,6 +13,7 @@ import dev.praetor.server.route.Router;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * The methods served on the gRPC ports, {@code ports.grpc} and {@code ports.grpc_tls} (wire-grpc.md sections 2 and 7).
@@ -72,9 +73,11 @@ public final class PublicMethods {
         addToEach(methods, router, limited).add(DNS_QUERY, limited.apply(DNS_QUERY, dns));
         Set<String> healthy = Set.copyOf(methods.services());
         methods.add(HEALTH + "/Check", new Health(healthy, false)).add(HEALTH + "/Watch", new Health(healthy, true));
-        List<String> all = methods.servicesWith(Reflection.NAMES);
+        List<String> all = Stream.concat(methods.services().stream(), Reflection.NAMES.stream())
+                .sorted()
+                .toList();
         Reflection.NAMES.forEach(name -> methods.add(name + "/ServerReflectionInfo", new Reflection(all)));
-        MESH_SERVICES.forEach(name -> methods.refuse(
+        MESH_SERVICES.forEach(name -> methods.disable(
                 name, new Status(Code.UNIMPLEMENTED, name + " is not served yet: there is no service mesh")));
         return methods.build();
     }

@@ -29,7 +29,7 @@ public final class ServerMethods {
         }
         return PublicMethods.addToEach(methods, node.router(), limited)
                 // A client agent with a sidecar requests the peers' trust bundles and treats this error as "none".
-                .refuse(PEERING, new Status(Code.FAILED_PRECONDITION, "peering must be enabled to use this endpoint"))
+                .disable(PEERING, new Status(Code.FAILED_PRECONDITION, "peering must be enabled to use this endpoint"))
                 .build();
     }
 }

@@ -1,6 +1,6 @@
 package dev.praetor.agent.check;
 
-import dev.praetor.agent.check.http2.Http2Response;
+import dev.praetor.grpc.http2.Http2Response;
 import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.grpc.proto.MessageReader;
 import java.io.ByteArrayOutputStream;
@@ -43,7 +43,7 @@ final class GrpcHealth {
     private GrpcHealth() {}
 
     /** Encodes a health request for a service, or for the whole server if the name is empty. */
-    static byte[] question(String service) {
+    static byte[] request(String service) {
         byte[] name = service.getBytes(StandardCharsets.UTF_8);
         ByteArrayOutputStream message = new ByteArrayOutputStream();
         if (name.length > 0) {
@@ -99,7 +99,7 @@ final class GrpcHealth {
         try {
             int number = Integer.parseInt(status);
             return number >= 0 && number < CODES.size() ? CODES.get(number) : "Code(" + number + ")";
-        } catch (NumberFormatException odd) {
+        } catch (NumberFormatException malformed) {
             return "Unknown";
         }
     }

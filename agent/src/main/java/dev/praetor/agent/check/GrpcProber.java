@@ -1,17 +1,17 @@
 package dev.praetor.agent.check;
 
-import dev.praetor.agent.check.http2.Header;
-import dev.praetor.agent.check.http2.Http2Connection;
-import dev.praetor.agent.check.http2.Http2Response;
 import dev.praetor.agent.local.Probe;
 import dev.praetor.base.socket.Deadline;
 import dev.praetor.base.socket.HostPort;
 import dev.praetor.base.time.Timers;
 import dev.praetor.base.tls.TlsFailure;
+import dev.praetor.grpc.http2.BlockingClient;
+import dev.praetor.grpc.http2.Http2Response;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 
@@ -25,7 +25,7 @@ final class GrpcProber implements Prober {
 
     private final String target;
     private final String server;
-    private final byte[] question;
+    private final byte[] request;
     private final Probe probe;
     private final Timers timers;
     private final Supplier<CheckTls> tls;
@@ -35,7 +35,7 @@ final class GrpcProber implements Prober {
         this.target = probe.grpc();
         int slash = target.indexOf('/');
         this.server = slash < 0 ? target : target.substring(0, slash);
-        this.question = GrpcHealth.question(slash < 0 ? "" : target.substring(slash + 1));
+        this.request = GrpcHealth.request(slash < 0 ? "" : target.substring(slash + 1));
         this.probe = probe;
         this.timers = timers;
         this.tls = tls;
@@ -45,7 +45,7 @@ final class GrpcProber implements Prober {
     @Override
     public CheckResult probe() {
         try (Deadline deadline = new Deadline(timers, timeout)) {
-            String failure = ask(deadline);
+            String failure = check(deadline);
             return failure.isEmpty()
                     ? CheckResult.passing("gRPC check " + target + ": success")
                     : CheckResult.critical(failure);
@@ -53,7 +53,7 @@ final class GrpcProber implements Prober {
     }
 
     /** Returns the failure message, or an empty string if the service is healthy. */
-    private String ask(Deadline deadline) {
+    private String check(Deadline deadline) {
         Socket socket;
         try {
             socket = Dialer.connect(HostPort.parse(server), deadline);
@@ -69,18 +69,18 @@ final class GrpcProber implements Prober {
                 return unavailable("transport: authentication handshake failed: " + cause.getMessage(), deadline);
             }
         }
-        return ask(socket, deadline);
+        try (BlockingClient client = new BlockingClient()) {
+            return call(client, socket, deadline);
+        }
     }
 
-    private String ask(Socket socket, Deadline deadline) {
-        Http2Connection connection = null;
+    private String call(BlockingClient client, Socket socket, Deadline deadline) {
         try {
-            connection = new Http2Connection(socket.getInputStream(), socket.getOutputStream());
-            Http2Response response = connection.ask(headers(), question);
+            Http2Response response = client.send(headers(), request, socket.getInputStream(), socket.getOutputStream());
             String failure = GrpcHealth.failure(response);
             return failure.isEmpty() ? GrpcHealth.notServing(response, target) : failure;
         } catch (IOException cause) {
-            if (connection == null || !connection.isReady()) {
+            if (!client.isReady()) {
                 return unavailable("error reading server preface: " + cause.getMessage(), deadline);
             }
             return deadline.isExpired()
@@ -89,16 +89,16 @@ final class GrpcProber implements Prober {
         }
     }
 
-    private List<Header> headers() {
+    private List<Map.Entry<String, String>> headers() {
         return List.of(
-                new Header(":method", "POST"),
-                new Header(":scheme", probe.grpcUseTLS() ? "https" : "http"),
-                new Header(":path", "/grpc.health.v1.Health/Check"),
-                new Header(":authority", server),
-                new Header("content-type", "application/grpc"),
-                new Header("user-agent", "Consul Health Check"),
-                new Header("te", "trailers"),
-                new Header("grpc-timeout", Math.clamp(timeout.toMillis(), 1, 99_999_999) + "m"));
+                Map.entry(":method", "POST"),
+                Map.entry(":scheme", probe.grpcUseTLS() ? "https" : "http"),
+                Map.entry(":path", "/grpc.health.v1.Health/Check"),
+                Map.entry(":authority", server),
+                Map.entry("content-type", "application/grpc"),
+                Map.entry("user-agent", "Consul Health Check"),
+                Map.entry("te", "trailers"),
+                Map.entry("grpc-timeout", Math.clamp(timeout.toMillis(), 1, 99_999_999) + "m"));
     }
 
     private static String unavailable(String reason, Deadline deadline) {

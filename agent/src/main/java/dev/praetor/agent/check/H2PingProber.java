@@ -1,11 +1,11 @@
 package dev.praetor.agent.check;
 
-import dev.praetor.agent.check.http2.Http2Connection;
 import dev.praetor.agent.local.Probe;
 import dev.praetor.base.socket.Deadline;
 import dev.praetor.base.socket.HostPort;
 import dev.praetor.base.time.Timers;
 import dev.praetor.base.tls.TlsFailure;
+import dev.praetor.grpc.http2.BlockingClient;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -38,8 +38,8 @@ final class H2PingProber implements Prober {
             } catch (IOException cause) {
                 return CheckResult.critical("Failed to dial to " + probe.h2Ping() + ": " + reason(cause, deadline));
             }
-            try {
-                new Http2Connection(socket.getInputStream(), socket.getOutputStream()).ping();
+            try (BlockingClient client = new BlockingClient()) {
+                client.ping(socket.getInputStream(), socket.getOutputStream());
                 return CheckResult.passing("HTTP2 ping was successful");
             } catch (IOException cause) {
                 return CheckResult.critical("HTTP2 ping failed: " + reason(cause, deadline));

@@ -2,11 +2,10 @@ package dev.praetor.agent.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.agent.check.http2.Header;
-import dev.praetor.agent.check.http2.Http2Response;
+import dev.praetor.grpc.http2.Http2Response;
 import dev.praetor.grpc.proto.MessageWriter;
 import java.util.HexFormat;
-import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,7 +14,7 @@ final class GrpcHealthTest {
 
     private static String verdict(String message) {
         byte[] body = MessageWriter.frame(HexFormat.of().parseHex(message));
-        return GrpcHealth.notServing(new Http2Response(List.of(), body), "t");
+        return GrpcHealth.notServing(new Http2Response(Map.of(), body), "t");
     }
 
     @ParameterizedTest
@@ -34,7 +33,7 @@ final class GrpcHealthTest {
     @ValueSource(strings = {"", "00000000030801", "01000000020801", "0000000003080112"})
     void aMalformedResponseIsNotHealthy(String body) {
         assertThat(GrpcHealth.notServing(
-                        new Http2Response(List.of(), HexFormat.of().parseHex(body)), "t"))
+                        new Http2Response(Map.of(), HexFormat.of().parseHex(body)), "t"))
                 .startsWith("rpc error: code = Internal desc = grpc: failed to unmarshal");
     }
 
@@ -49,7 +48,7 @@ final class GrpcHealthTest {
         "500, Unknown"
     })
     void mapsHttpStatusesToCodes(String status, String code) {
-        assertThat(GrpcHealth.failure(new Http2Response(List.of(new Header(":status", status)), new byte[0])))
+        assertThat(GrpcHealth.failure(new Http2Response(Map.of(":status", status), new byte[0])))
                 .isEqualTo("rpc error: code = " + code + " desc = unexpected HTTP status code received from server: "
                         + status);
     }

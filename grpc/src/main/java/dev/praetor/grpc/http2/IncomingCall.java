@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
 final class IncomingCall implements Responder {
 
     /** The maximum number of response parts queued for a streaming client. */
-    static final int MOST_UNSENT = 64;
+    static final int MAX_UNSENT_PARTS = 64;
 
     /** The estimated size in bytes of a call with an empty request, including the state of a subscription. */
-    private static final int EMPTY_CALL = 2560;
+    private static final int EMPTY_CALL_BYTES = 2560;
 
     /** A decoded request takes up to about this many times the size of its message. */
-    private static final int DECODED = 8;
+    private static final int DECODE_EXPANSION = 8;
 
     private static final Status DEADLINE_EXCEEDED = new Status(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
 
     private final ServerConnection connection;
     private final Http2Stream stream;
-    private @Nullable RequestBody request;
+    private @Nullable PendingRequest request;
     private @Nullable Consumer<byte[]> listener;
     private @Nullable Runnable drained;
     private @Nullable Runnable closed;
@@ -42,14 +42,14 @@ final class IncomingCall implements Responder {
     private long charged;
 
     /**
-     * Whether the handler has the request but has not reacted yet. The request then stays charged even if the client
+     * Whether the handler has the request but has not responded yet. The request then stays charged even if the client
      * cancels the call.
      */
-    private boolean working;
+    private boolean dispatched;
 
-    private boolean begun;
+    private boolean headersSent;
     private boolean ended;
-    private boolean over;
+    private boolean streamClosed;
 
     /** When the call started waiting for its client. Valid only while it is waiting. */
     private long waitingSince = System.nanoTime();
@@ -63,7 +63,7 @@ final class IncomingCall implements Responder {
 
     /** Returns the request being received, or {@code null} once it is complete or the call has ended. */
     @Nullable
-    RequestBody request() {
+    PendingRequest request() {
         return request;
     }
 
@@ -71,7 +71,7 @@ final class IncomingCall implements Responder {
     @Nullable
     Status open(long headers) {
         headerBytes = headers;
-        return charge(EMPTY_CALL + headers);
+        return charge(EMPTY_CALL_BYTES + headers);
     }
 
     private @Nullable Status charge(long bytes) {
@@ -83,7 +83,7 @@ final class IncomingCall implements Responder {
     }
 
     private boolean chargeRequest(long bytes) {
-        Status rejection = over ? null : charge(EMPTY_CALL + headerBytes + bytes);
+        Status rejection = streamClosed ? null : charge(EMPTY_CALL_BYTES + headerBytes + bytes);
         if (rejection != null) {
             abort(rejection);
         }
@@ -100,13 +100,13 @@ final class IncomingCall implements Responder {
      * exceeded.
      */
     boolean dispatch(int messageBytes) {
-        working = chargeRequest((long) messageBytes * DECODED);
-        return working;
+        dispatched = chargeRequest((long) messageBytes * DECODE_EXPANSION);
+        return dispatched;
     }
 
-    private void reacted() {
-        working = false;
-        if (over) {
+    private void handlerResponded() {
+        dispatched = false;
+        if (streamClosed) {
             release();
         }
     }
@@ -126,7 +126,7 @@ final class IncomingCall implements Responder {
     /**
      * @param timeoutNanos {@link Long#MAX_VALUE} for no timeout
      */
-    void receive(RequestBody incoming, long timeoutNanos) {
+    void receive(PendingRequest incoming, long timeoutNanos) {
         request = incoming;
         if (timeoutNanos != Long.MAX_VALUE) {
             timer = connection.schedule(() -> abort(DEADLINE_EXCEEDED), timeoutNanos);
@@ -139,25 +139,25 @@ final class IncomingCall implements Responder {
         return listener;
     }
 
-    void tell(Consumer<byte[]> each) {
-        listener = each;
+    void streamTo(Consumer<byte[]> receiver) {
+        listener = receiver;
     }
 
     /** Records a complete streamed message. There is no deadline for the next one. */
-    void heard() {
+    void messageReceived() {
         waiting = !unsent.isEmpty();
     }
 
     /** Records that the client has started a message but not finished it. */
     void awaitRest() {
         if (!waiting) {
-            await();
+            startWaiting();
         }
     }
 
     /** Returns whether the client keeps sending requests without reading the responses. */
     boolean isOverrun() {
-        return unsent.size() > MOST_UNSENT;
+        return unsent.size() > MAX_UNSENT_PARTS;
     }
 
     /** Records that the request is complete. */
@@ -174,7 +174,7 @@ final class IncomingCall implements Responder {
         return waiting && waitingSince - nanoTime < 0;
     }
 
-    private void await() {
+    private void startWaiting() {
         waiting = true;
         waitingSince = System.nanoTime();
     }
@@ -187,7 +187,7 @@ final class IncomingCall implements Responder {
     @Override
     public void send(byte[] messages) {
         connection.onLoop(() -> {
-            reacted();
+            handlerResponded();
             if (ended || messages.length == 0) {
                 return;
             }
@@ -197,12 +197,12 @@ final class IncomingCall implements Responder {
                 abort(rejection);
                 return;
             }
-            if (!begun) {
-                begun = true;
-                connection.writeHead(stream);
+            if (!headersSent) {
+                headersSent = true;
+                connection.writeHeaders(stream);
             }
             if (unsent.isEmpty()) {
-                await();
+                startWaiting();
             }
             for (int part = 0; part < parts; part++) {
                 unsent.add(messages);
@@ -218,7 +218,7 @@ final class IncomingCall implements Responder {
         }
         connection.memory().release(messages);
         if (!unsent.isEmpty()) {
-            await();
+            startWaiting();
             return;
         }
         waiting = ended;
@@ -241,8 +241,8 @@ final class IncomingCall implements Responder {
     @Override
     public void onClosed(Runnable listener) {
         connection.onLoop(() -> {
-            reacted();
-            if (over) {
+            handlerResponded();
+            if (streamClosed) {
                 listener.run();
             } else {
                 closed = listener;
@@ -253,7 +253,7 @@ final class IncomingCall implements Responder {
     @Override
     public void end(Status status) {
         connection.onLoop(() -> {
-            reacted();
+            handlerResponded();
             abort(status);
         });
     }
@@ -261,7 +261,7 @@ final class IncomingCall implements Responder {
     /** Ends the call on behalf of the connection rather than the method. */
     void abort(Status status) {
         if (!ended) {
-            abort(ResponseHeaders.end(status, !begun));
+            abort(ResponseHeaders.end(status, !headersSent));
         }
     }
 
@@ -269,14 +269,14 @@ final class IncomingCall implements Responder {
     void abort(Http2Headers trailers) {
         ended = true;
         request = null;
-        await();
-        connection.writeEnd(stream, trailers);
+        startWaiting();
+        connection.writeTrailers(stream, trailers);
     }
 
     @Override
     public void reset() {
         connection.onLoop(() -> {
-            if (!over) {
+            if (!streamClosed) {
                 ended = true;
                 request = null;
                 connection.reset(stream);
@@ -286,12 +286,12 @@ final class IncomingCall implements Responder {
 
     /** Called when the stream is closed on both sides, or the connection is closed. */
     void close() {
-        over = true;
+        streamClosed = true;
         ended = true;
         request = null;
         unsent.forEach(connection.memory()::release);
         unsent.clear();
-        if (working) {
+        if (dispatched) {
             cancelTimer();
             timer = connection.schedule(
                     this::release, connection.limits().patience().toNanos());

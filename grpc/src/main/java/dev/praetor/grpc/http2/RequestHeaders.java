@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 record RequestHeaders(String path, Map<String, String> metadata) {
 
     /** The largest header list in bytes, as HTTP/2 counts it. */
-    static final int LARGEST = 32 * 1024;
+    static final int MAX_BYTES = 32 * 1024;
 
     private static final String CONTENT_TYPE = "application/grpc";
     private static final Pattern TIMEOUT = Pattern.compile("[0-9]{1,8}[HMSmun]");

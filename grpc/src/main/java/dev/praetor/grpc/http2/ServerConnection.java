@@ -1,6 +1,5 @@
 package dev.praetor.grpc.http2;
 
-import dev.praetor.grpc.BidiStreamHandler;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Status;
@@ -37,10 +36,10 @@ final class ServerConnection extends Http2EventAdapter {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.grpc-api.internal");
 
     /** Long messages are written in parts of this many bytes, so that a slow client's progress is visible. */
-    private static final int PART = 64 * 1024;
+    private static final int PART_BYTES = 64 * 1024;
 
     /** The maximum number of rejections queued for a client that is not reading. They are not charged as memory. */
-    private static final int UNSENT_REJECTIONS = 64;
+    private static final int MAX_UNSENT_REJECTIONS = 64;
 
     private final Http2ConnectionHandler handler;
     private final DataFrames frames;
@@ -134,7 +133,7 @@ final class ServerConnection extends Http2EventAdapter {
         scheduleTimeoutCheck();
     }
 
-    private void heard() {
+    private void markRead() {
         lastReadAt = System.nanoTime();
         pingSent = false;
     }
@@ -156,7 +155,7 @@ final class ServerConnection extends Http2EventAdapter {
     @Override
     public void onHeadersRead(ChannelHandlerContext from, int id, Http2Headers headers, int padding, boolean last)
             throws Http2Exception {
-        heard();
+        markRead();
         Http2Stream stream = handler.connection().stream(id);
         if (stream.getProperty(calls) == null) {
             begin(stream, RequestHeaders.of(headers), last);
@@ -180,16 +179,15 @@ final class ServerConnection extends Http2EventAdapter {
             call.abort(ResponseHeaders.rejection(invalid.httpStatus(), invalid.status()));
             return;
         }
-        Status refusal = methods.refusal(headers.path());
-        if (refusal != null) {
-            call.abort(refusal);
+        Methods.Entry method = methods.find(headers.path());
+        if (method == null) {
+            call.abort(methods.notFound(headers.path()));
             return;
         }
-        call.receive(new RequestBody(headers.path(), headers.metadata()), headers.timeoutNanos());
-        BidiStreamHandler dialogue = methods.dialogue(headers.path());
-        if (dialogue != null) {
-            call.tell(dialogue.begin(call));
-            call.heard();
+        call.receive(new PendingRequest(method, headers), headers.timeoutNanos());
+        if (method instanceof Methods.BidiStream bidi) {
+            call.streamTo(bidi.handler().begin(call));
+            call.messageReceived();
         }
     }
 
@@ -197,7 +195,7 @@ final class ServerConnection extends Http2EventAdapter {
      * Rejects a call that exceeds the memory limit. Its stream is closed immediately, whatever the client does next.
      */
     private void reject(Http2Stream stream, Status status, boolean last) throws Http2Exception {
-        if (unsentRejections >= UNSENT_REJECTIONS) {
+        if (unsentRejections >= MAX_UNSENT_REJECTIONS) {
             throw Http2Exception.connectionError(Http2Error.ENHANCE_YOUR_CALM, "%s", status.text());
         }
         unsentRejections++;
@@ -212,72 +210,73 @@ final class ServerConnection extends Http2EventAdapter {
 
     @Override
     public int onDataRead(ChannelHandlerContext from, int id, ByteBuf data, int padding, boolean last) {
-        heard();
+        markRead();
         int consumed = data.readableBytes() + padding;
         IncomingCall call = handler.connection().stream(id).getProperty(calls);
-        RequestBody request = call == null ? null : call.request();
+        PendingRequest request = call == null ? null : call.request();
         if (call == null || request == null) {
             return consumed;
         }
         Consumer<byte[]> listener = call.listener();
-        Status refusal = listener == null ? request.add(data) : deliverMessages(call, request, data, listener);
-        if (refusal != null) {
-            call.abort(refusal);
+        Status error =
+                listener == null ? request.buffer().add(data) : deliverMessages(call, request.buffer(), data, listener);
+        if (error != null) {
+            call.abort(error);
         } else if (last) {
             complete(call);
         } else {
-            call.buffered(request.capacity());
+            call.buffered(request.buffer().capacity());
         }
         return consumed;
     }
 
     /** Delivers the complete messages of a streaming client. Returns the error that ends the call, or {@code null}. */
     private static @Nullable Status deliverMessages(
-            IncomingCall call, RequestBody request, ByteBuf data, Consumer<byte[]> listener) {
+            IncomingCall call, MessageBuffer buffer, ByteBuf data, Consumer<byte[]> listener) {
         while (data.isReadable() && call.request() != null) {
-            Status refusal = request.add(data.readSlice(Math.min(data.readableBytes(), request.missing())));
-            if (refusal != null) {
-                return refusal;
+            Status error = buffer.add(data.readSlice(Math.min(data.readableBytes(), buffer.missing())));
+            if (error != null) {
+                return error;
             }
-            byte[] message = request.message();
+            byte[] message = buffer.message();
             if (message == null) {
                 continue;
             }
-            request.clear();
-            call.heard();
+            buffer.clear();
+            call.messageReceived();
             try {
                 listener.accept(message);
             } catch (BadMessageException cause) {
-                return unreadable(cause);
+                return unmarshalError(cause);
             }
             if (call.isOverrun()) {
                 return new Status(
                         Code.RESOURCE_EXHAUSTED,
-                        "more than " + IncomingCall.MOST_UNSENT + " responses are waiting to be read");
+                        "more than " + IncomingCall.MAX_UNSENT_PARTS + " responses are waiting to be read");
             }
         }
-        if (!request.isEmpty()) {
+        if (!buffer.isEmpty()) {
             call.awaitRest();
         }
         return null;
     }
 
-    private static Status unreadable(BadMessageException cause) {
+    private static Status unmarshalError(BadMessageException cause) {
         return new Status(Code.INTERNAL, "grpc: error unmarshalling request: " + cause.getMessage());
     }
 
     private void complete(IncomingCall call) {
-        RequestBody request = call.request();
+        PendingRequest request = call.request();
         call.received();
         if (request == null) {
             return;
         }
-        if (call.listener() != null && request.isEmpty()) {
+        if (call.listener() != null && request.buffer().isEmpty()) {
             call.abort(Status.OK);
             return;
         }
-        byte[] message = request.message();
-        if (message == null) {
+        byte[] message = request.buffer().message();
+        if (message == null || !(request.method() instanceof Methods.SingleRequest method)) {
             call.abort(new Status(Code.INTERNAL, "grpc: the request must contain exactly one complete message"));
             return;
         }
@@ -285,11 +284,11 @@ final class ServerConnection extends Http2EventAdapter {
             return;
         }
         try {
-            methods.method(request.path()).call(new Request(message, request.metadata(), origin), call);
+            method.handler().call(new Request(message, request.headers().metadata(), origin), call);
         } catch (BadMessageException cause) {
-            call.end(unreadable(cause));
+            call.end(unmarshalError(cause));
         } catch (RuntimeException failure) {
-            LOG.error("failed to handle {}", request.path(), failure);
+            LOG.error("failed to handle {}", request.headers().path(), failure);
             call.end(new Status(Code.INTERNAL, "grpc: panic serving request"));
         }
     }
@@ -306,22 +305,22 @@ final class ServerConnection extends Http2EventAdapter {
     public void onSettingsRead(ChannelHandlerContext from, Http2Settings settings) {
         cancel(prefaceDeadline);
         prefaceDeadline = null;
-        heard();
+        markRead();
     }
 
     @Override
     public void onPingRead(ChannelHandlerContext from, long data) {
-        heard();
+        markRead();
     }
 
     @Override
     public void onPingAckRead(ChannelHandlerContext from, long data) {
-        heard();
+        markRead();
     }
 
     @Override
     public void onWindowUpdateRead(ChannelHandlerContext from, int id, int increment) {
-        heard();
+        markRead();
     }
 
     ConnectionMemory memory() {
@@ -347,20 +346,20 @@ final class ServerConnection extends Http2EventAdapter {
     }
 
     /** Writes the headers that precede the first message. */
-    void writeHead(Http2Stream stream) {
+    void writeHeaders(Http2Stream stream) {
         handler.encoder().writeHeaders(context, stream.id(), ResponseHeaders.head(), 0, false, context.newPromise());
     }
 
     /** Returns the number of parts in which the messages are written. */
     static int parts(byte[] messages) {
-        return (messages.length + PART - 1) / PART;
+        return (messages.length + PART_BYTES - 1) / PART_BYTES;
     }
 
     /** Writes messages. The listener is notified once per part, when its write succeeds or fails. */
     void write(Http2Stream stream, byte[] messages, ChannelFutureListener listener) {
         int maxFrameSize = handler.encoder().configuration().frameSizePolicy().maxFrameSize();
-        for (int start = 0; start < messages.length; start += PART) {
-            int end = Math.min(start + PART, messages.length);
+        for (int start = 0; start < messages.length; start += PART_BYTES) {
+            int end = Math.min(start + PART_BYTES, messages.length);
             handler.encoder()
                     .flowController()
                     .addFlowControlled(
@@ -371,7 +370,7 @@ final class ServerConnection extends Http2EventAdapter {
     }
 
     /** Writes the trailers after all queued messages. */
-    void writeEnd(Http2Stream stream, Http2Headers trailers) {
+    void writeTrailers(Http2Stream stream, Http2Headers trailers) {
         handler.encoder().writeHeaders(context, stream.id(), trailers, 0, true, context.newPromise());
         flush();
     }

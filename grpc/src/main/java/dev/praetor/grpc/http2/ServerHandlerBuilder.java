@@ -16,7 +16,7 @@ final class ServerHandlerBuilder
         extends AbstractHttp2ConnectionHandlerBuilder<Http2ConnectionHandler, ServerHandlerBuilder> {
 
     /** The maximum concurrent streams per connection. A client agent opens one for each watched service. */
-    private static final int CALLS = 16_384;
+    private static final int MAX_STREAMS = 16_384;
 
     private static final int RESET_WINDOW_SECONDS = 30;
 
@@ -35,13 +35,13 @@ final class ServerHandlerBuilder
                 .connection(calls)
                 .frameListener(new Http2FrameAdapter())
                 .initialSettings(Http2Settings.defaultSettings()
-                        .maxConcurrentStreams(CALLS)
-                        .maxHeaderListSize(RequestHeaders.LARGEST))
+                        .maxConcurrentStreams(MAX_STREAMS)
+                        .maxHeaderListSize(RequestHeaders.MAX_BYTES))
                 .encoderEnforceMaxQueuedControlFrames(QUEUED_CONTROL_FRAMES)
                 // A client agent may cancel all of its calls at once.
-                .decoderEnforceMaxRstFramesPerWindow(CALLS, RESET_WINDOW_SECONDS)
+                .decoderEnforceMaxRstFramesPerWindow(MAX_STREAMS, RESET_WINDOW_SECONDS)
                 // Netty responds to the message of each rejected call with a reset.
-                .encoderEnforceMaxRstFramesPerWindow(CALLS, RESET_WINDOW_SECONDS)
+                .encoderEnforceMaxRstFramesPerWindow(MAX_STREAMS, RESET_WINDOW_SECONDS)
                 // A stopping server must not wait for streams that never end.
                 .gracefulShutdownTimeoutMillis(0)
                 .build();

@@ -34,6 +34,8 @@ final class GrpcPortTest {
 
     private static final Duration LONG = Duration.ofSeconds(60);
 
+    private static final int LARGE_LIMIT = 200_000;
+
     /** The HTTP/2 frame type. */
     private static final byte PING = 6;
 
@@ -64,11 +66,16 @@ final class GrpcPortTest {
                     }
                     responder.send(framed(message));
                 })
+                .add(
+                        "test.Service/Large",
+                        LARGE_LIMIT,
+                        (request, responder) -> responder.answer(framed(request.message())))
+                .add("test.Service/LargeStream", LARGE_LIMIT, responder -> message -> responder.send(framed(message)))
                 .add("test.Service/Hold", holding())
                 .add("test.Service/Fail", (_, _) -> {
                     throw new IllegalStateException("meant");
                 })
-                .refuse("test.Off", new Status(Code.FAILED_PRECONDITION, "switched off"))
+                .disable("test.Off", new Status(Code.FAILED_PRECONDITION, "switched off"))
                 .build();
         GrpcServer server = new GrpcServer(methods, limits);
         open.add(server);
@@ -103,11 +110,29 @@ final class GrpcPortTest {
     @Test
     void sendsMessagesAndStatus() throws IOException {
         GrpcClient client = client(GrpcLimits.DEFAULT);
-        for (int size : new int[] {0, 5, RequestBody.LARGEST}) {
+        for (int size : new int[] {0, 5, Methods.DEFAULT_MAX_REQUEST_BYTES}) {
             GrpcClient.Call call = client.call("test.Service/Echo", new byte[size]);
             assertThat(call.message()).hasSize(size);
             assertThat(call.end().isOk()).isTrue();
         }
+    }
+
+    @Test
+    void eachMethodHasItsOwnRequestLimit() throws IOException {
+        GrpcClient client = client(GrpcLimits.DEFAULT);
+        assertThat(client.call("test.Service/Large", new byte[LARGE_LIMIT]).message())
+                .hasSize(LARGE_LIMIT);
+        assertThat(client.call("test.Service/Large", new byte[LARGE_LIMIT + 1])
+                        .end()
+                        .getDescription())
+                .isEqualTo("grpc: received message larger than max (200001 vs. 200000)");
+        assertThat(client.call("test.Service/Echo", new byte[LARGE_LIMIT]).end().getDescription())
+                .isEqualTo("grpc: received message larger than max (200000 vs. 32768)");
+        GrpcClient.Call stream = client.talk("test.Service/LargeStream");
+        stream.say(new byte[LARGE_LIMIT]);
+        assertThat(stream.message()).hasSize(LARGE_LIMIT);
+        stream.say(new byte[LARGE_LIMIT + 1]);
+        assertThat(stream.end().getCode()).isEqualTo(io.grpc.Status.Code.RESOURCE_EXHAUSTED);
     }
 
     @Test
@@ -174,7 +199,7 @@ final class GrpcPortTest {
     void supportsBidirectionalStreaming() throws IOException {
         GrpcClient client = client(GrpcLimits.DEFAULT.withTimeouts(Duration.ofMillis(100), LONG, LONG));
         GrpcClient.Call call = client.talk("test.Service/Talk");
-        for (int size : new int[] {0, 5, 20_000, RequestBody.LARGEST, 2}) {
+        for (int size : new int[] {0, 5, 20_000, Methods.DEFAULT_MAX_REQUEST_BYTES, 2}) {
             call.say(new byte[size]);
             call.say(HELLO);
             assertThat(call.message()).hasSize(size);
@@ -200,7 +225,7 @@ final class GrpcPortTest {
         unreadable.say(new byte[1]);
         assertThat(unreadable.end().getDescription()).isEqualTo("grpc: error unmarshalling request: too short");
         GrpcClient.Call large = client.talk("test.Service/Talk");
-        large.say(new byte[RequestBody.LARGEST + 1]);
+        large.say(new byte[Methods.DEFAULT_MAX_REQUEST_BYTES + 1]);
         assertThat(large.end().getCode()).isEqualTo(io.grpc.Status.Code.RESOURCE_EXHAUSTED);
     }
 

@@ -4,78 +4,55 @@ import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A request being received: its headers and the bytes of its message so far. Confined to the connection's event loop.
- */
-final class RequestBody {
-
-    /** The maximum message size in bytes. Requests on this port contain only names and tokens. */
-    static final int LARGEST = 32 * 1024;
+/** Reassembles a length-prefixed gRPC message from DATA frames. Confined to the connection's event loop. */
+final class MessageBuffer {
 
     /** The largest buffer, in bytes, that is reused for the next message. */
     private static final int MAX_RETAINED_BYTES = 4096;
 
     /** The message prefix: a compression flag and a four-byte length. */
-    private static final int HEAD = 5;
+    private static final int PREFIX = 5;
 
-    private final String path;
-    private final Map<String, String> metadata;
-    private final int largest;
+    private final int maxBytes;
+    private final String encoding;
     private byte[] bytes = new byte[256];
     private int size;
 
-    RequestBody(String path, Map<String, String> metadata) {
-        this(path, metadata, LARGEST);
+    /**
+     * @param encoding the value of the {@code grpc-encoding} header, for the error about a compressed message
+     */
+    MessageBuffer(int maxBytes, String encoding) {
+        this.maxBytes = maxBytes;
+        this.encoding = encoding;
     }
 
-    private RequestBody(String path, Map<String, String> metadata, int largest) {
-        this.path = path;
-        this.metadata = metadata;
-        this.largest = largest;
-    }
-
-    /** Returns a buffer for response messages, which use the same framing. */
-    static RequestBody ofAnswer(int largest) {
-        return new RequestBody("", Map.of(), largest);
-    }
-
-    String path() {
-        return path;
-    }
-
-    Map<String, String> metadata() {
-        return metadata;
-    }
-
-    /** Appends received data. Returns the error if the request is rejected, or {@code null}. */
+    /** Appends received data. Returns the error if the message is rejected, or {@code null}. */
     @Nullable
     Status add(ByteBuf data) {
         int more = data.readableBytes();
-        if (size + more > HEAD + largest) {
-            return tooLarge(size + more - HEAD);
+        if (size + more > PREFIX + maxBytes) {
+            return tooLarge(size + more - PREFIX);
         }
         if (size + more > bytes.length) {
             bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, size + more));
         }
         data.readBytes(bytes, size, more);
         size += more;
-        if (size < HEAD) {
+        if (size < PREFIX) {
             return null;
         }
         if (bytes[0] != 0) {
-            String encoding = metadata.getOrDefault("grpc-encoding", "");
             return new Status(
                     Code.UNIMPLEMENTED, "grpc: Decompressor is not installed for grpc-encoding \"" + encoding + "\"");
         }
-        return length() > largest ? tooLarge(length()) : null;
+        return length() > maxBytes ? tooLarge(length()) : null;
     }
 
     /** Returns the number of bytes needed to complete the prefix, or the message once the prefix is complete. */
     int missing() {
-        return size < HEAD ? HEAD - size : (int) length() + HEAD - size;
+        return size < PREFIX ? PREFIX - size : (int) length() + PREFIX - size;
     }
 
     /** Returns the size of the buffer in bytes. */
@@ -98,12 +75,13 @@ final class RequestBody {
 
     private Status tooLarge(long length) {
         return new Status(
-                Code.RESOURCE_EXHAUSTED, "grpc: received message larger than max (" + length + " vs. " + largest + ")");
+                Code.RESOURCE_EXHAUSTED,
+                "grpc: received message larger than max (" + length + " vs. " + maxBytes + ")");
     }
 
     private long length() {
         long length = 0;
-        for (int place = 1; place < HEAD; place++) {
+        for (int place = 1; place < PREFIX; place++) {
             length = length << Byte.SIZE | bytes[place] & 0xFF;
         }
         return length;
@@ -111,6 +89,6 @@ final class RequestBody {
 
     /** Returns the message, or {@code null} unless the buffer holds exactly one complete message. */
     byte @Nullable [] message() {
-        return size >= HEAD && length() == size - HEAD ? Arrays.copyOfRange(bytes, HEAD, size) : null;
+        return size >= PREFIX && length() == size - PREFIX ? Arrays.copyOfRange(bytes, PREFIX, size) : null;
     }
 }
