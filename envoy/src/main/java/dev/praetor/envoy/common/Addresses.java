@@ -1,0 +1,30 @@
+package dev.praetor.envoy.common;
+
+import dev.praetor.base.go.GoAddress;
+import dev.praetor.envoy.type.Message;
+
+/** Builds Envoy's address messages. */
+public final class Addresses {
+
+    public static final String LOOPBACK = "127.0.0.1";
+
+    private Addresses() {}
+
+    public static Message socket(String host, int port) {
+        return Message.of("socket_address", Message.of("address", host).with("port_value", port));
+    }
+
+    /** Returns the address of a Unix socket. Mode 0 leaves its permissions to Envoy. */
+    public static Message pipe(String path, int mode) {
+        return Message.of("pipe", Message.of("path", path).with("mode", mode));
+    }
+
+    public static boolean isIp(String address) {
+        return GoAddress.parse(address) != null;
+    }
+
+    /** Returns the CIDR range that contains only the given IP address. */
+    public static Message singleIp(String ip) {
+        return Message.of("address_prefix", ip).with("prefix_len", ip.contains(":") ? 128 : 32);
+    }
+}

@@ -1,0 +1,36 @@
+package dev.praetor.envoy.common;
+
+import dev.praetor.envoy.type.Message;
+import java.util.Map;
+
+/** Selects the HTTP version that a cluster speaks. */
+public final class HttpProtocols {
+
+    private static final String OPTIONS = "envoy.extensions.upstreams.http.v3.HttpProtocolOptions";
+    private static final String FIELD = "typed_extension_protocol_options";
+
+    private HttpProtocols() {}
+
+    public static boolean isHttp2(String protocol) {
+        return protocol.equals("http2") || protocol.equals("grpc");
+    }
+
+    public static Message useHttp2(Message cluster) {
+        return cluster.with(
+                FIELD,
+                Map.of(
+                        OPTIONS,
+                        Message.any(OPTIONS).with("explicit_http_config.http2_protocol_options", Message.EMPTY)));
+    }
+
+    /** Makes a cluster speak the HTTP version of each request. */
+    public static Message useDownstreamVersion(Message cluster) {
+        return cluster.with(
+                FIELD,
+                Map.of(
+                        OPTIONS,
+                        Message.any(OPTIONS)
+                                .with("use_downstream_protocol_config.http_protocol_options", Message.EMPTY)
+                                .with("use_downstream_protocol_config.http2_protocol_options", Message.EMPTY)));
+    }
+}

@@ -1,0 +1,57 @@
+package dev.praetor.envoy.common;
+
+import dev.praetor.envoy.input.Proxy;
+import dev.praetor.envoy.resource.Reader;
+import dev.praetor.envoy.resource.Resource;
+import dev.praetor.envoy.resource.ResourceKey;
+import dev.praetor.envoy.resource.ResourceType;
+import dev.praetor.envoy.type.Message;
+import dev.praetor.model.catalog.ConnectProxyConfig;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A cluster for the application behind a proxy.
+ *
+ * @param maxConnections 0 for Envoy's default
+ */
+public record LocalCluster(String name, Message address, String protocol, Duration connectTimeout, int maxConnections)
+        implements ResourceKey {
+
+    public static final String LOCAL_APP = "local_app";
+
+    /** Returns a cluster for one of the application's ports, or for its Unix socket if it has one. */
+    public static LocalCluster of(String name, Proxy proxy, ProxySettings settings, int port, String protocol) {
+        ConnectProxyConfig config = proxy.config();
+        String host = config.localServiceAddress().isEmpty() ? Addresses.LOOPBACK : config.localServiceAddress();
+        Message address = config.localServiceSocketPath().isEmpty()
+                ? Addresses.socket(host, port)
+                : Addresses.pipe(config.localServiceSocketPath(), 0);
+        return new LocalCluster(
+                name, address, protocol, settings.localConnectTimeout(), settings.maxInboundConnections());
+    }
+
+    @Override
+    public ResourceType type() {
+        return ResourceType.CLUSTER;
+    }
+
+    @Override
+    public Resource compute(Reader reader) {
+        Message endpoints = Message.of("lb_endpoints", List.of(Message.of("endpoint.address", address)));
+        Message cluster = Message.of("type", "STATIC")
+                .with("connect_timeout", connectTimeout)
+                .with("load_assignment", Message.of("cluster_name", name).with("endpoints", List.of(endpoints)))
+                .withIf(
+                        maxConnections > 0,
+                        "circuit_breakers.thresholds",
+                        List.of(Message.of("max_connections", maxConnections)));
+        return Resource.of(
+                this,
+                switch (protocol) {
+                    case "http2" -> HttpProtocols.useDownstreamVersion(cluster);
+                    case "grpc" -> HttpProtocols.useHttp2(cluster);
+                    default -> cluster;
+                });
+    }
+}

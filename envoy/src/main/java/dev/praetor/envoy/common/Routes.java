@@ -1,0 +1,26 @@
+package dev.praetor.envoy.common;
+
+import dev.praetor.envoy.type.Message;
+import java.util.List;
+
+/** Builds the parts of route configurations that have no matching rules. */
+public final class Routes {
+
+    public static final Message MATCH_ALL = Message.of("prefix", "/");
+
+    private Routes() {}
+
+    /** Returns a route that sends all requests to one cluster. */
+    public static Message toCluster(String cluster) {
+        return Message.of("match", MATCH_ALL).with("route.cluster", cluster);
+    }
+
+    public static Message virtualHost(String name, String domain, List<Message> routes) {
+        return Message.of("name", name).with("domains", List.of(domain)).with("routes", routes);
+    }
+
+    /** Returns a route configuration with one virtual host for all domains. */
+    public static Message configuration(String name, String virtualHost, List<Message> routes) {
+        return Message.of("name", name).with("virtual_hosts", List.of(virtualHost(virtualHost, "*", routes)));
+    }
+}

@@ -1,0 +1,135 @@
+package dev.praetor.envoy.input;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.envoy.resource.Key;
+import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.config.entry.MeshConfigEntry;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The key of a value that comes from the catalog, the CA or the agent. Keys carry no token: whoever supplies the values
+ * decides whose permissions apply. Values hold no modify index or check output, so they are equal unless proxies are
+ * affected.
+ */
+public sealed interface Input<T> extends Key<T> {
+
+    /** A proxy's registration, with central configuration merged. It is loading while the proxy is not registered. */
+    record Registration(String node, String proxyId) implements Input<Proxy> {
+        @Override
+        public String describe() {
+            return "registration of proxy " + GoQuote.quote(proxyId) + " on node " + GoQuote.quote(node);
+        }
+    }
+
+    /**
+     * The mesh-capable instances of a service (proxies, native instances and terminating gateways) of any health.
+     *
+     * @param filter a subset's filter expression, or empty
+     */
+    record Instances(String service, String datacenter, String filter) implements Input<List<Instance>> {
+        @Override
+        public String describe() {
+            return "instances of " + GoQuote.quote(service) + " in " + datacenter;
+        }
+    }
+
+    /** The result of a prepared query that is executed with {@code Connect} set. It has to be polled. */
+    record QueryInstances(String query, String datacenter) implements Input<List<Instance>> {
+        @Override
+        public String describe() {
+            return "result of prepared query " + GoQuote.quote(query) + " in " + datacenter;
+        }
+    }
+
+    /** The instances of kind {@code mesh-gateway} in a datacenter. */
+    record MeshGateways(String datacenter) implements Input<List<Instance>> {
+        @Override
+        public String describe() {
+            return "mesh gateways in " + datacenter;
+        }
+    }
+
+    /** The instances of the local terminating gateways that are linked to a destination. */
+    record TerminatingGateways(String service) implements Input<List<Instance>> {
+        @Override
+        public String describe() {
+            return "terminating gateways of " + GoQuote.quote(service);
+        }
+    }
+
+    /** The intentions whose destination is the service or the wildcard, highest precedence first. */
+    record Intentions(String service) implements Input<List<IntentionRule>> {
+        @Override
+        public String describe() {
+            return "intentions of " + GoQuote.quote(service);
+        }
+    }
+
+    /** The sorted names of the services that intentions allow a service to call. */
+    record IntentionUpstreams(String service) implements Input<List<String>> {
+        @Override
+        public String describe() {
+            return "allowed upstreams of " + GoQuote.quote(service);
+        }
+    }
+
+    /** The sorted names of the destinations (service defaults with {@code Destination}) that a service may call. */
+    record IntentionDestinations(String service) implements Input<List<String>> {
+        @Override
+        public String describe() {
+            return "allowed destinations of " + GoQuote.quote(service);
+        }
+    }
+
+    /** Whether a connection that matches no intention is allowed. */
+    record DefaultAllow() implements Input<Boolean> {
+        @Override
+        public String describe() {
+            return "default intention policy";
+        }
+    }
+
+    /** A config entry, with its hash and indexes set to zero. */
+    record Entry(String kind, String name) implements Input<Optional<ConfigEntry>> {
+
+        public static final Entry MESH = new Entry(MeshConfigEntry.KIND, "mesh");
+
+        @Override
+        public String describe() {
+            return kind + " config entry " + GoQuote.quote(name);
+        }
+    }
+
+    /** All config entries of a kind in order of their names, with their hashes and indexes set to zero. */
+    record Entries(String kind) implements Input<List<ConfigEntry>> {
+        @Override
+        public String describe() {
+            return kind + " config entries";
+        }
+    }
+
+    /** The trust domain and the CA's roots. It is loading until the CA has a root. */
+    record Roots() implements Input<TrustBundle> {
+        @Override
+        public String describe() {
+            return "CA roots";
+        }
+    }
+
+    /** A service's leaf certificate. */
+    record Leaf(String service) implements Input<LeafCertificate> {
+        @Override
+        public String describe() {
+            return "leaf certificate of " + GoQuote.quote(service);
+        }
+    }
+
+    /** The HTTP and gRPC checks of a service instance that its proxy exposes. */
+    record Checks(String node, String serviceId) implements Input<ExposedChecks> {
+        @Override
+        public String describe() {
+            return "checks of " + GoQuote.quote(serviceId);
+        }
+    }
+}

@@ -1,0 +1,13 @@
+package dev.praetor.envoy.resource;
+
+/** A key whose value is a pure function of the key's components and of the values that it reads. */
+public interface Derived<T> extends Key<T> {
+
+    /**
+     * Computes the value. An evaluator treats any other runtime exception as a failure too; see
+     * {@link UnavailableException#of}.
+     *
+     * @throws UnavailableException if a value that it needs is unavailable, or the configuration is invalid
+     */
+    T compute(Reader reader);
+}

@@ -1,0 +1,113 @@
+package dev.praetor.envoy.resource;
+
+import dev.praetor.envoy.type.Encoded;
+import dev.praetor.envoy.type.Message;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An encoded xDS resource. Its bytes are a sequence of parts, so that resources that differ only in their name and
+ * address share the rest. Immutable.
+ */
+public final class Resource {
+
+    private final ResourceType type;
+    private final String name;
+    private final List<Encoded> parts;
+    private final String version;
+    private final List<String> children;
+
+    private Resource(ResourceType type, String name, List<Encoded> parts, List<String> children) {
+        this.type = type;
+        this.name = name;
+        this.parts = parts;
+        this.version = sha256(parts);
+        this.children = children;
+    }
+
+    /** Encodes a resource, and sets its name from the key. */
+    public static Resource of(ResourceKey key, Message message) {
+        ResourceType type = key.type();
+        Encoded encoded = message.with(type.nameField(), key.name()).encode(type.messageType());
+        return new Resource(type, key.name(), List.of(encoded), children(type, key.name(), message));
+    }
+
+    /** Returns a listener that shares the bytes of its body with other listeners. */
+    public static Resource listener(ResourceKey key, Message address, ListenerBody body) {
+        Encoded head =
+                Message.of("name", key.name()).with("address", address).encode(ResourceType.LISTENER.messageType());
+        return new Resource(ResourceType.LISTENER, key.name(), List.of(head, body.encoded()), body.routes());
+    }
+
+    public ResourceType type() {
+        return type;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Returns the parts, whose concatenation is the encoded message. */
+    public List<Encoded> parts() {
+        return parts;
+    }
+
+    /** Returns the total size of the parts in bytes. */
+    public int size() {
+        return parts.stream().mapToInt(Encoded::size).sum();
+    }
+
+    /** Returns the SHA-256 of the bytes in hexadecimal. */
+    public String version() {
+        return version;
+    }
+
+    /**
+     * Returns the names of a cluster's endpoints or a listener's routes. Envoy needs them again whenever this resource
+     * changes.
+     */
+    public List<String> children() {
+        return children;
+    }
+
+    /** Returns the {@linkplain Encoded#decode canonical tree}, which includes any private key. */
+    public Message decode() {
+        return parts.stream().map(Encoded::decode).reduce(Message.EMPTY, Message::withAll);
+    }
+
+    private static List<String> children(ResourceType type, String name, Message message) {
+        if (type == ResourceType.CLUSTER && message.string("type").equals("EDS")) {
+            String serviceName = message.string("eds_cluster_config.service_name");
+            return List.of(serviceName.isEmpty() ? name : serviceName);
+        }
+        return type == ResourceType.LISTENER ? ListenerBody.routeNames(message) : List.of();
+    }
+
+    private static String sha256(List<Encoded> parts) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            parts.forEach(part -> digest.update(part.buffer()));
+            return HexFormat.of().formatHex(digest.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Resource resource && type == resource.type && version.equals(resource.version);
+    }
+
+    @Override
+    public int hashCode() {
+        return version.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return type + " " + name + " " + version;
+    }
+}

@@ -1,0 +1,44 @@
+package dev.praetor.envoy.resource;
+
+import dev.praetor.envoy.type.EncodingException;
+import org.jspecify.annotations.Nullable;
+
+/** A value has not arrived yet or could not be computed. The message is written for operators. */
+public final class UnavailableException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    private final boolean waiting;
+
+    private UnavailableException(String message, boolean waiting, @Nullable Throwable cause) {
+        super(message, cause, false, false);
+        this.waiting = waiting;
+    }
+
+    public static UnavailableException waitingFor(Key<?> input) {
+        return new UnavailableException("waiting for the " + input.describe(), true, null);
+    }
+
+    public static UnavailableException failed(String message) {
+        return new UnavailableException(message, false, null);
+    }
+
+    /** Converts an exception from {@link Derived#compute}. The result has a cause only if the exception is a bug. */
+    public static UnavailableException of(RuntimeException e) {
+        return switch (e) {
+            case UnavailableException unavailable -> unavailable;
+            case EncodingException invalid -> failed(String.valueOf(invalid.getMessage()));
+            default -> new UnavailableException("internal error: " + e, false, e);
+        };
+    }
+
+    /** Returns whether an input is still loading, as opposed to having failed. */
+    public boolean waiting() {
+        return waiting;
+    }
+
+    @Override
+    public String getMessage() {
+        return String.valueOf(super.getMessage());
+    }
+}

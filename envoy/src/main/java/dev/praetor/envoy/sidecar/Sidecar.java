@@ -1,0 +1,44 @@
+package dev.praetor.envoy.sidecar;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.envoy.common.LocalCluster;
+import dev.praetor.envoy.common.MeshTls;
+import dev.praetor.envoy.common.ProxySettings;
+import dev.praetor.envoy.common.UserResource;
+import dev.praetor.envoy.input.Input;
+import dev.praetor.envoy.input.Proxy;
+import dev.praetor.envoy.resource.Derived;
+import dev.praetor.envoy.resource.Manifest;
+import dev.praetor.envoy.resource.Reader;
+import dev.praetor.envoy.resource.ResourceKey;
+import dev.praetor.envoy.resource.ResourceType;
+import dev.praetor.envoy.resource.UnavailableException;
+import java.util.Set;
+
+/** The key of a sidecar proxy's manifest, from which all of its resources are reached. */
+public record Sidecar(String node, String proxyId) implements Derived<Manifest> {
+
+    @Override
+    public Manifest compute(Reader reader) {
+        Proxy proxy = reader.get(new Input.Registration(node, proxyId));
+        if (!proxy.kind().equals("connect-proxy")) {
+            throw UnavailableException.failed("service " + GoQuote.quote(proxyId) + " has the kind "
+                    + GoQuote.quote(proxy.kind()) + ", but only the kind \"connect-proxy\" is supported");
+        }
+        Manifest.Builder manifest = new Manifest.Builder();
+        ProxySettings settings = ProxySettings.of(proxy);
+        settings.warnings().forEach(manifest::warn);
+        MeshTls tls = new MeshTls(proxy.service(), settings.sds());
+        tls.secrets().forEach(manifest::add);
+        manifest.attempt(
+                "local application", Set.of(ResourceType.CLUSTER), () -> manifest.add(localApp(proxy, settings)));
+        return manifest.build();
+    }
+
+    private static ResourceKey localApp(Proxy proxy, ProxySettings settings) {
+        return settings.localClusterJson().isEmpty()
+                ? LocalCluster.of(
+                        LocalCluster.LOCAL_APP, proxy, settings, proxy.config().localServicePort(), settings.protocol())
+                : UserResource.parse(ResourceType.CLUSTER, "envoy_local_cluster_json", settings.localClusterJson());
+    }
+}
