@@ -28,6 +28,7 @@
     <module>sdk/bom</module>
     <module>base</module>
     <module>model</module>
+    <module>protocol</module>
     <module>envoy</module>
     <module>state</module>
     <module>rpc</module>

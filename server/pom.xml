@@ -10,6 +10,11 @@
   <artifactId>praetor-server</artifactId>
   <dependencies>
     <dependency>
+      <groupId>dev.praetor</groupId>
+      <artifactId>praetor-protocol</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
     </dependency>

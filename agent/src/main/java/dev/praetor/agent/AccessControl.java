@@ -2,8 +2,8 @@ package dev.praetor.agent;
 
 import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.agent.acl.AgentTokens;
+import dev.praetor.agent.acl.InProcessPermissions;
 import dev.praetor.agent.acl.LocalPermissions;
-import dev.praetor.agent.acl.OwnServerPermissions;
 import dev.praetor.agent.acl.RecoveryToken;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.http.AclGuard;
@@ -34,22 +34,22 @@ record AccessControl(RuntimeConfig config, AgentTokens tokens, RecoveryToken rec
      * start.
      */
     AclGuard guard(CommonParameters parameters, DeferredComponent<Core> core) {
-        return new AclGuard(rights(core), parameters::token, config.node().name());
+        return new AclGuard(permissions(core), parameters::token, config.node().name());
     }
 
     /** Resolves tokens on this agent. All but the recovery token are resolved by the core, as soon as it has started. */
-    LocalPermissions rights(DeferredComponent<Core> core) {
-        LocalPermissions rights = token -> {
-            Permissions own = recovery.rightsOf(token);
+    LocalPermissions permissions(DeferredComponent<Core> core) {
+        LocalPermissions permissions = token -> {
+            Permissions own = recovery.permissionsOf(token);
             return own != null
                     ? Reply.of(own)
-                    : core.get().then(started -> started.rights().of(token));
+                    : core.get().then(started -> started.permissions().of(token));
         };
-        return config.acl().enabled() ? rights : LocalPermissions.OFF;
+        return config.acl().enabled() ? permissions : LocalPermissions.OFF;
     }
 
     /** Wraps the token resolver of this agent's server. */
     TokenResolver around(TokenResolver server) {
-        return new OwnServerPermissions(recovery, server, observer);
+        return new InProcessPermissions(recovery, server, observer);
     }
 }

@@ -39,27 +39,29 @@ import dev.praetor.agent.profile.ProfileRoutes;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.agent.stream.MarkedReads;
 import dev.praetor.agent.sync.CoordinateSender;
-import dev.praetor.agent.sync.RemovalNews;
+import dev.praetor.agent.sync.RemovalListener;
 import dev.praetor.agent.sync.ServerArrivals;
 import dev.praetor.agent.sync.SyncSettings;
 import dev.praetor.agent.telemetry.CacheTelemetry;
 import dev.praetor.agent.telemetry.HttpTelemetry;
 import dev.praetor.agent.telemetry.MeteredRouter;
 import dev.praetor.agent.telemetry.RuntimeTelemetry;
+import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.agent.tls.CertificateExpiryMonitor;
 import dev.praetor.agent.watch.AgentWatches;
 import dev.praetor.agent.watch.ConfiguredWatch;
 import dev.praetor.base.Version;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.ParallelTasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.OwnedTimers;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.jraft.JRaftSettings;
-import dev.praetor.server.Pools;
+import dev.praetor.protocol.Router;
+import dev.praetor.server.cluster.Pools;
 import dev.praetor.server.events.PoolEvents;
-import dev.praetor.server.route.Router;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -99,7 +101,7 @@ public final class Agent implements AutoCloseable {
     private final Metrics metrics;
     private final AccessControl access;
     private final DefinitionStore store;
-    private final LocalParts local;
+    private final LocalComponents local;
     private final CoordinateSender coordinates;
     private final UserEvents events;
     private final AgentCache cache;
@@ -115,7 +117,7 @@ public final class Agent implements AutoCloseable {
     private final SelfDescription description;
     private final GracefulLeave leaving;
 
-    private Agent(RuntimeConfig config, String nodeId, AgentTls tls, DnsSettings dnsSettings, Controls controls) {
+    private Agent(RuntimeConfig config, String nodeId, AgentTls tls, DnsSettings dnsSettings, HostContext controls) {
         this.config = config;
         this.current = config;
         this.tls = tls;
@@ -137,7 +139,7 @@ public final class Agent implements AutoCloseable {
                 new MeteredRouter(new DeferredCore(core), metrics, config.node().name());
         store = dataDirectory == null ? DefinitionStore.NONE : new FileStore(dataDirectory);
         SecureRandom random = new SecureRandom();
-        local = new LocalParts(
+        local = new LocalComponents(
                 node,
                 localState,
                 CheckSettingsFactory.from(config.checkRules(), tls::checks),
@@ -163,7 +165,7 @@ public final class Agent implements AutoCloseable {
                 ? new MarkedReads(measured)
                 : measured;
         cache = new AgentCache(
-                cacheRouter, access.rights(core), clock, timers, random, AgentCache.Limits.DEFAULT, caching);
+                cacheRouter, access.permissions(core), clock, timers, random, AgentCache.Limits.DEFAULT, caching);
         caching.entries(cache::size);
         Api api = new Api(measured, cache, settings, node.datacenter(), node.name(), tokens::ofRequests);
         CommonParameters parameters = api.parameters();
@@ -177,7 +179,7 @@ public final class Agent implements AutoCloseable {
                 terms::stats,
                 this::consensus,
                 this::pools,
-                () -> gossip.made().servers().alive().size(),
+                () -> gossip.created().servers().alive().size(),
                 blocking);
         leaving = new GracefulLeave(
                 config.node().role(),
@@ -226,7 +228,8 @@ public final class Agent implements AutoCloseable {
         listeners = new HttpListeners(http, config, tls::https);
         DnsServer names = new DnsServer(dnsSettings, measured, tokens::ofDns, cache, metrics, node.name(), clock);
         dns = new DnsPort(names);
-        grpc = new GrpcPorts(http.loops(), config, tls::grpc, () -> core.made().publicMethods(new DnsQuery(names)));
+        grpc = new GrpcPorts(
+                http.loops(), config, tls::grpc, () -> core.created().publicMethods(new DnsQuery(names)));
         watches = new AgentWatches(new InternalCalls(routes), tokens::ofRequests, timers);
         new RuntimeTelemetry(metrics, Version.RELEASE);
     }
@@ -237,7 +240,7 @@ public final class Agent implements AutoCloseable {
 
     /** Returns the gossip pools, which open before the server starts. */
     private Pools pools() {
-        return gossip.made().pools();
+        return gossip.created().pools();
     }
 
     private boolean withCoordinates() {
@@ -245,8 +248,8 @@ public final class Agent implements AutoCloseable {
     }
 
     private @Nullable Consensus consensus() {
-        Core made = core.ifMade();
-        return made == null ? null : made.consensus();
+        Core created = core.ifCreated();
+        return created == null ? null : created.consensus();
     }
 
     /**
@@ -254,7 +257,7 @@ public final class Agent implements AutoCloseable {
      *
      * @throws StartException if a port is in use, a definition is invalid or the Raft log on disk is unusable
      */
-    public static Agent start(RuntimeConfig config, String nodeId, Controls controls) throws StartException {
+    public static Agent start(RuntimeConfig config, String nodeId, HostContext controls) throws StartException {
         try {
             return start(config, nodeId, AgentTls.load(config), controls);
         } catch (TlsException e) {
@@ -267,7 +270,7 @@ public final class Agent implements AutoCloseable {
      *
      * @throws StartException if a port is in use, a definition is invalid or the Raft log on disk is unusable
      */
-    public static Agent start(RuntimeConfig config, String nodeId, AgentTls tls, Controls controls)
+    public static Agent start(RuntimeConfig config, String nodeId, AgentTls tls, HostContext controls)
             throws StartException {
         Agent agent = new Agent(config, nodeId, tls, dnsSettings(config, config), controls);
         try {
@@ -301,13 +304,13 @@ public final class Agent implements AutoCloseable {
         }
         grpc.open();
         pools().lanEvents().add(new ServerArrivals(local::serverFound));
-        pools().lanEvents().add(new RemovalNews(config.node().name(), local::removalHeard));
+        pools().lanEvents().add(new RemovalListener(config.node().name(), local::onRemovalGossip));
         local.start();
         if (withCoordinates()) {
             coordinates.start();
         }
         watches.replace(configured);
-        gossip.made().join(ready);
+        gossip.created().join(ready);
         log.info("started state syncer");
         log.info("Consul agent running!");
     }
@@ -402,9 +405,9 @@ public final class Agent implements AutoCloseable {
         });
     }
 
-    private GossipPools openPools(Controls controls) {
+    private GossipPools openPools(HostContext controls) {
         try {
-            GossipPools opened = controls.surroundings()
+            GossipPools opened = controls.environment()
                     .open(config, nodeId, tls.hasInternalCertificate(), metrics, timers, controls.fatal());
             opened.pools().lanEvents().add(new PoolEvents(events));
             gossip.become(opened);
@@ -414,7 +417,7 @@ public final class Agent implements AutoCloseable {
         }
     }
 
-    private void startCore(Controls controls) {
+    private void startCore(HostContext controls) {
         GossipPools joined = openPools(controls);
         core.become(
                 config.node().server()
@@ -479,7 +482,7 @@ public final class Agent implements AutoCloseable {
         coordinates.close();
         cache.close();
         ParallelTasks.run(this::closeCore, dns::close, grpc::close);
-        listeners.tellStopping();
+        listeners.notifyStopping();
         ParallelTasks.run(this::closePools, http::close, this::closeStore);
         metrics.close();
         timers.close();
@@ -487,14 +490,14 @@ public final class Agent implements AutoCloseable {
     }
 
     private void closeCore() {
-        Core made = core.ifMade();
-        if (made != null) {
-            made.close();
+        Core created = core.ifCreated();
+        if (created != null) {
+            created.close();
         }
     }
 
     private void closePools() {
-        GossipPools joined = gossip.ifMade();
+        GossipPools joined = gossip.ifCreated();
         if (joined != null) {
             joined.close();
         }

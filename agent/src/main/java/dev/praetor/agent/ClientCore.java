@@ -14,6 +14,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.grpc.Method;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.PublicMethods;
+import dev.praetor.protocol.Router;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.client.ConnectionPool;
@@ -30,7 +31,6 @@ import dev.praetor.server.route.ClientRouter;
 import dev.praetor.server.route.FailFastRouter;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.PeerClient;
-import dev.praetor.server.route.Router;
 import dev.praetor.server.route.ServerClient;
 import dev.praetor.server.snapshot.SnapshotClient;
 import dev.praetor.server.snapshot.SnapshotService;
@@ -55,7 +55,7 @@ final class ClientCore implements Core {
     private final Router router;
     private final @Nullable StreamedHealth streamed;
     private final SnapshotService snapshots;
-    private final LocalPermissions rights;
+    private final LocalPermissions permissions;
 
     private ClientCore(
             Loops loops,
@@ -65,7 +65,7 @@ final class ClientCore implements Core {
             Router router,
             @Nullable StreamedHealth streamed,
             SnapshotService snapshots,
-            LocalPermissions rights) {
+            LocalPermissions permissions) {
         this.loops = loops;
         this.calls = calls;
         this.hold = hold;
@@ -73,7 +73,7 @@ final class ClientCore implements Core {
         this.router = router;
         this.streamed = streamed;
         this.snapshots = snapshots;
-        this.rights = rights;
+        this.permissions = permissions;
     }
 
     /**
@@ -109,7 +109,7 @@ final class ClientCore implements Core {
         LeaderHold hold = LeaderHold.ofClient(times.hold(), timers, threads, random);
         ServerRebalancer rebalancing =
                 new ServerRebalancer(() -> List.of(servers), new PeerClient(calls), timers, random);
-        rebalancing.begin();
+        rebalancing.start();
         String datacenter = config.node().datacenter();
         ServerClient direct = new ServerClient(calls, servers);
         Router router = new ClientRouter(direct, hold, times);
@@ -150,8 +150,8 @@ final class ClientCore implements Core {
     }
 
     @Override
-    public LocalPermissions rights() {
-        return rights;
+    public LocalPermissions permissions() {
+        return permissions;
     }
 
     @Override

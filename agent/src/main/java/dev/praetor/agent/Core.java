@@ -4,7 +4,7 @@ import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.grpc.Method;
 import dev.praetor.grpc.Methods;
-import dev.praetor.server.route.Router;
+import dev.praetor.protocol.Router;
 import dev.praetor.server.snapshot.SnapshotService;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ interface Core extends AutoCloseable {
     SnapshotService snapshots();
 
     /** Returns the token resolver used when ACLs are enabled. Thread-safe. */
-    LocalPermissions rights();
+    LocalPermissions permissions();
 
     /**
      * Returns the methods served on the gRPC ports.

@@ -13,19 +13,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeferredComponent<T> {
 
-    private volatile @Nullable T made;
+    private volatile @Nullable T created;
     private List<PendingReply<T>> waiting = new ArrayList<>();
 
     /** Returns a reply that completes when the component is available. */
     Reply<T> get() {
-        T there = made;
-        return there != null ? Reply.of(there) : later();
+        T present = created;
+        return present != null ? Reply.of(present) : later();
     }
 
     private Reply<T> later() {
         PendingReply<T> reply = new PendingReply<>();
         synchronized (this) {
-            if (made == null) {
+            if (created == null) {
                 waiting.add(reply);
                 return reply;
             }
@@ -35,20 +35,20 @@ final class DeferredComponent<T> {
 
     /** Returns the component, or {@code null} if it is still starting. */
     @Nullable
-    T ifMade() {
-        return made;
+    T ifCreated() {
+        return created;
     }
 
     /** Returns the component, which must have started. */
-    T made() {
-        return Objects.requireNonNull(made, "component has not started yet");
+    T created() {
+        return Objects.requireNonNull(created, "component has not started yet");
     }
 
     /** Publishes the component and completes all waiters on this thread. Call only once. */
     void become(T part) {
         List<PendingReply<T>> all;
         synchronized (this) {
-            made = part;
+            created = part;
             all = waiting;
             waiting = List.of();
         }

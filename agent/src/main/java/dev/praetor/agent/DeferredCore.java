@@ -2,10 +2,10 @@ package dev.praetor.agent;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.snapshot.SnapshotRequest;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.snapshot.SavedSnapshot;
 import dev.praetor.server.snapshot.SnapshotService;
 import java.io.InputStream;
@@ -18,19 +18,19 @@ record DeferredCore(DeferredComponent<Core> core) implements Router, SnapshotSer
 
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-        Core made = core.ifMade();
-        return made != null
-                ? made.router().call(method, request, caller)
-                : core.get().then(there -> there.router().call(method, request, caller));
+        Core created = core.ifCreated();
+        return created != null
+                ? created.router().call(method, request, caller)
+                : core.get().then(present -> present.router().call(method, request, caller));
     }
 
     @Override
     public Reply<SavedSnapshot> save(SnapshotRequest request) {
-        return core.get().then(made -> made.snapshots().save(request));
+        return core.get().then(created -> created.snapshots().save(request));
     }
 
     @Override
     public Reply<Restored> restore(SnapshotRequest request, InputStream archive) {
-        return core.get().then(made -> made.snapshots().restore(request, archive));
+        return core.get().then(created -> created.snapshots().restore(request, archive));
     }
 }

@@ -100,12 +100,12 @@ final class GrpcPorts implements AutoCloseable {
     }
 
     private synchronized ChannelTakeover service() {
-        ChannelTakeover made = service;
-        if (made == null) {
-            made = new GrpcPort(methods.get(), limits());
-            service = made;
+        ChannelTakeover created = service;
+        if (created == null) {
+            created = new GrpcPort(methods.get(), limits());
+            service = created;
         }
-        return made;
+        return created;
     }
 
     private GrpcLimits limits() {

@@ -93,7 +93,7 @@ final class HttpListeners {
     }
 
     /** Logs that the listeners are stopping. The HTTP server closes them. */
-    void tellStopping() {
+    void notifyStopping() {
         opened.forEach(each -> logListener(each, "Stopping server"));
         if (!opened.isEmpty()) {
             log.info("Waiting for endpoints to shut down");

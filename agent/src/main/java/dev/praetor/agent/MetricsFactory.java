@@ -40,7 +40,8 @@ final class MetricsFactory {
         }
         String dogstatsd = settings.text("telemetry.dogstatsd_addr", "");
         if (!dogstatsd.isEmpty()) {
-            sinks.add(LineSink.dogstatsd(host(dogstatsd), port(dogstatsd), settings.texts("telemetry.dogstatsd_tags")));
+            sinks.add(
+                    LineSink.dogstatsd(host(dogstatsd), port(dogstatsd), settings.strings("telemetry.dogstatsd_tags")));
         }
         return sinks;
     }

@@ -12,7 +12,7 @@ import dev.praetor.consensus.Member;
 import dev.praetor.consensus.RaftStats;
 import dev.praetor.gossip.Pool;
 import dev.praetor.model.catalog.Coord;
-import dev.praetor.server.Pools;
+import dev.praetor.server.cluster.Pools;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -100,9 +100,9 @@ final class SelfDescription implements AgentDescription {
             return Reply.of(last.json());
         }
         return Reply.by(blocking, () -> {
-            EncodedConfig made = new EncodedConfig(now, DebugConfig.of(now, node.id()));
-            shown = made;
-            return made.json();
+            EncodedConfig created = new EncodedConfig(now, DebugConfig.of(now, node.id()));
+            shown = created;
+            return created.json();
         });
     }
 

@@ -25,11 +25,11 @@ import dev.praetor.grpc.PublicMethods;
 import dev.praetor.grpc.ServerMethods;
 import dev.praetor.grpc.http2.GrpcLimits;
 import dev.praetor.grpc.http2.GrpcPort;
+import dev.praetor.protocol.Router;
 import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.route.MsgpackRouter;
-import dev.praetor.server.route.Router;
 import dev.praetor.server.snapshot.SnapshotService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,8 +64,8 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
             TransportSecurity security,
             Metrics metrics,
             AccessControl access,
-            Controls controls) {
-        ServerNetwork network = controls.surroundings().hasServerPorts()
+            HostContext controls) {
+        ServerNetwork network = controls.environment().hasServerPorts()
                 ? new ServerNetwork(
                         config,
                         gossip.servers(),
@@ -76,7 +76,7 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
                 : null;
         ServerNode node;
         try {
-            node = controls.surroundings()
+            node = controls.environment()
                     .start(
                             ServerSettingsFactory.from(
                                     config, nodeId, current, access::around, access.tokens()::ofReplication),
@@ -125,7 +125,7 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
         try {
             port.open(
                     new LimitedCalls(node.calls(), limiter),
-                    node.archives(),
+                    node.snapshotHandler(),
                     new GrpcPort(methods, GrpcLimits.DEFAULT));
         } catch (IOException taken) {
             close();
@@ -163,8 +163,8 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
     }
 
     @Override
-    public LocalPermissions rights() {
-        return new ServerPermissions(node.rights());
+    public LocalPermissions permissions() {
+        return new ServerPermissions(node.tokenResolver());
     }
 
     @Override

@@ -4,11 +4,11 @@ import dev.praetor.agent.config.AclConfig;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.base.Version;
-import dev.praetor.server.ServerSettings;
-import dev.praetor.server.ServerTimings;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.auth.TokenResolver;
-import dev.praetor.server.replication.PrimarySettings;
+import dev.praetor.server.settings.PrimarySettings;
+import dev.praetor.server.settings.ServerSettings;
+import dev.praetor.server.settings.ServerTimings;
 import dev.praetor.server.watch.WatchSettings;
 import java.time.Duration;
 import java.util.List;
@@ -86,6 +86,6 @@ final class ServerSettingsFactory {
                 acl.keyList(),
                 acl.tokens().initialManagement(),
                 around,
-                AclSettings.OFF.shortestLife());
+                AclSettings.OFF.minTokenTtl());
     }
 }

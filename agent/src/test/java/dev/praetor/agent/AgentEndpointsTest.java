@@ -26,11 +26,11 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.server.ServerNode;
-import dev.praetor.server.ServerSettings;
-import dev.praetor.server.ServerTimings;
 import dev.praetor.server.auth.AclSettings;
-import dev.praetor.server.replication.PrimarySettings;
 import dev.praetor.server.route.QueryTimes;
+import dev.praetor.server.settings.PrimarySettings;
+import dev.praetor.server.settings.ServerSettings;
+import dev.praetor.server.settings.ServerTimings;
 import dev.praetor.server.watch.WatchSettings;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -69,7 +69,7 @@ class AgentEndpointsTest {
     private final AclGuard guard = new AclGuard(LocalPermissions.OFF, request -> "", "n");
     private ServerNode server;
     private AgentCache cache;
-    private LocalParts local;
+    private LocalComponents local;
     private HttpServer http;
     private String base;
 
@@ -78,7 +78,7 @@ class AgentEndpointsTest {
         server = ServerNode.start(
                 new ServerSettings(
                         "dc1",
-                        PrimarySettings.here("dc1"),
+                        PrimarySettings.forPrimary("dc1"),
                         "n",
                         ID,
                         "127.0.0.1",
@@ -110,8 +110,8 @@ class AgentEndpointsTest {
                 + http.bind(new InetSocketAddress("127.0.0.1", 0)).getPort() + "/v1/";
     }
 
-    private LocalParts parts(DefinitionStore store) {
-        return new LocalParts(
+    private LocalComponents parts(DefinitionStore store) {
+        return new LocalComponents(
                 node,
                 new LocalState(),
                 CheckSettings.DEFAULTS,
@@ -271,7 +271,7 @@ class AgentEndpointsTest {
     @Test
     void apiRegistrationsSurviveARestart() {
         FileStore store = new FileStore(directory);
-        LocalParts first = parts(store);
+        LocalComponents first = parts(store);
         first.start();
         Api api = new Api(server.router(), cache, new LiveSettings(HttpSettings.defaults()), "dc1", "n", () -> "");
         var registrar = first.api(api.parameters(), guard).registrar();
@@ -282,7 +282,7 @@ class AgentEndpointsTest {
         store.close();
 
         try (FileStore again = new FileStore(directory)) {
-            LocalParts second = parts(again);
+            LocalComponents second = parts(again);
             second.start();
             assertThat(second.api(api.parameters(), guard).state().snapshot().checks())
                     .containsOnlyKeys("_node_maintenance");
@@ -317,11 +317,11 @@ class AgentEndpointsTest {
     @Test
     void reportsStreamingBackendForCachedHealth() {
         for (String cache : new String[] {"MISS", "HIT"}) {
-            HttpResponse<String> answer = get("health/service/none?cached&stale");
-            assertThat(answer.headers().firstValue("X-Cache")).hasValue(cache);
-            assertThat(answer.headers().firstValue("X-Consul-Query-Backend")).hasValue("streaming");
-            assertThat(answer.headers().firstValue("X-Consul-Knownleader")).hasValue("false");
-            assertThat(answer.headers().firstValue("X-Consul-Effective-Consistency"))
+            HttpResponse<String> response = get("health/service/none?cached&stale");
+            assertThat(response.headers().firstValue("X-Cache")).hasValue(cache);
+            assertThat(response.headers().firstValue("X-Consul-Query-Backend")).hasValue("streaming");
+            assertThat(response.headers().firstValue("X-Consul-Knownleader")).hasValue("false");
+            assertThat(response.headers().firstValue("X-Consul-Effective-Consistency"))
                     .hasValue("stale");
         }
         HttpResponse<String> near = get("health/service/none?cached&near=_agent");

@@ -18,9 +18,9 @@ import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.kv.IndexedDirEntriesCodec;
+import dev.praetor.model.kv.KVSRequest;
+import dev.praetor.model.kv.KVSRequestCodec;
 import dev.praetor.model.request.DCSpecificRequestCodec;
-import dev.praetor.model.request.KVSRequest;
-import dev.praetor.model.request.KVSRequestCodec;
 import dev.praetor.model.request.KeyRequest;
 import dev.praetor.model.request.KeyRequestCodec;
 import dev.praetor.model.request.QueryOptionsCodec;
@@ -71,8 +71,8 @@ class AgentTest {
     private final HttpClient client = HttpClient.newHttpClient();
     private final AtomicBoolean left = new AtomicBoolean();
 
-    private Controls controls() {
-        return Controls.ofMachine(
+    private HostContext controls() {
+        return HostContext.ofMachine(
                 () -> {}, () -> left.set(true), () -> {}, (message, cause) -> {}, LogSystem.current());
     }
 
@@ -167,14 +167,14 @@ class AgentTest {
             throws Exception {
         MsgpackWriter out = new MsgpackWriter();
         out.value(request, codec);
-        CompletableFuture<byte[]> answer = new CompletableFuture<>();
+        CompletableFuture<byte[]> response = new CompletableFuture<>();
         calls.call(server, method, out.toByteArray(), Duration.ofSeconds(20)).whenDone(outcome -> {
             switch (outcome) {
-                case Outcome.Success<byte[]>(byte[] body) -> answer.complete(body);
-                case Outcome.Failure<byte[]>(Throwable cause) -> answer.completeExceptionally(cause);
+                case Outcome.Success<byte[]>(byte[] body) -> response.complete(body);
+                case Outcome.Failure<byte[]>(Throwable cause) -> response.completeExceptionally(cause);
             }
         });
-        return answer.get(30, TimeUnit.SECONDS);
+        return response.get(30, TimeUnit.SECONDS);
     }
 
     @Test

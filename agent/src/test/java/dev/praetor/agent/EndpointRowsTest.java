@@ -34,8 +34,8 @@ class EndpointRowsTest {
 
     @Test
     void everyEndpointHasARowAndEveryRowAnEndpoint() throws Exception {
-        Controls controls =
-                Controls.ofMachine(() -> {}, () -> {}, () -> {}, (message, cause) -> {}, LogSystem.current());
+        HostContext controls =
+                HostContext.ofMachine(() -> {}, () -> {}, () -> {}, (message, cause) -> {}, LogSystem.current());
         try (Agent agent = Agent.start(client(), "11111111-2222-3333-4444-555555555555", controls)) {
             assertThat(agent.routes().names()).containsExactlyInAnyOrderElementsOf(endpoints());
         }

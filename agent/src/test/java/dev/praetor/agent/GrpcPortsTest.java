@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.praetor.agent.start.StartException;
 import dev.praetor.base.log.LogSystem;
-import dev.praetor.base.tls.FreshAuthority;
+import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.TlsContexts;
 import dev.praetor.grpc.PublicMethods;
@@ -45,12 +45,12 @@ final class GrpcPortsTest {
 
     private static final String ID = "11111111-2222-3333-4444-555555555555";
 
-    private static Controls controls() {
-        return Controls.ofMachine(() -> {}, () -> {}, () -> {}, (message, cause) -> {}, LogSystem.current());
+    private static HostContext controls() {
+        return HostContext.ofMachine(() -> {}, () -> {}, () -> {}, (message, cause) -> {}, LogSystem.current());
     }
 
     /** A DNS query for the addresses of {@code consul.service.consul}. */
-    private static byte[] question() {
+    private static byte[] request() {
         return "\0\7\1\0\0\1\0\0\0\0\0\0\6consul\7service\6consul\0\0\1\0\1".getBytes(StandardCharsets.ISO_8859_1);
     }
 
@@ -75,35 +75,33 @@ final class GrpcPortsTest {
                     .submit(() -> ClientConnection.over(channel, "n"))
                     .get();
             byte[] request = new MessageWriter()
-                    .framed(
-                            question(),
-                            (out, message) -> out.content(1, message).number(2, 2))
+                    .framed(request(), (out, message) -> out.content(1, message).number(2, 2))
                     .toByteArray();
             channel.config().setAutoRead(true);
             await().untilAsserted(() -> {
-                MessageReader answer = new MessageReader(ask(connection, request));
-                answer.next();
-                byte[] message = answer.bytes();
+                MessageReader response = new MessageReader(call(connection, request));
+                response.next();
+                byte[] message = response.bytes();
                 // Its ID, and the address at its end.
                 assertThat(message).startsWith(0, 7).endsWith(127, 0, 0, 1);
             });
         }
     }
 
-    private static byte[] ask(ClientConnection connection, byte[] request) throws InterruptedException {
-        BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
+    private static byte[] call(ClientConnection connection, byte[] request) throws InterruptedException {
+        BlockingQueue<Object> received = new LinkedBlockingQueue<>();
         connection.call(PublicMethods.DNS_QUERY, request, new ResponseListener() {
             @Override
             public void message(byte[] message) {
-                heard.add(message);
+                received.add(message);
             }
 
             @Override
             public void ended(Status status) {
-                heard.add(status);
+                received.add(status);
             }
         });
-        Object first = heard.poll(30, TimeUnit.SECONDS);
+        Object first = received.poll(30, TimeUnit.SECONDS);
         assertThat(first).isInstanceOf(byte[].class);
         return (byte[]) first;
     }
@@ -114,8 +112,8 @@ final class GrpcPortsTest {
     }
 
     @Test
-    void servesTlsToClientsWithACertificate(@TempDir Path folder) throws Exception {
-        FreshAuthority authority = new FreshAuthority("authority");
+    void servesTlsToClientsWithACertificate(@TempDir Path directory) throws Exception {
+        EphemeralCa authority = new EphemeralCa("authority");
         Identity identity = authority.issue("server", "127.0.0.1");
         int port = AgentTest.freePort();
         String fragment = """
@@ -123,12 +121,15 @@ final class GrpcPortsTest {
              "tls": {"grpc": {"ca_file": "%s", "cert_file": "%s", "key_file": "%s", "verify_incoming": true}}}
             """.formatted(
                 port,
-                pem(folder.resolve("ca"), "CERTIFICATE", authority.certificate().getEncoded()),
                 pem(
-                        folder.resolve("cert"),
+                        directory.resolve("ca"),
+                        "CERTIFICATE",
+                        authority.certificate().getEncoded()),
+                pem(
+                        directory.resolve("cert"),
                         "CERTIFICATE",
                         identity.chain().getFirst().getEncoded()),
-                pem(folder.resolve("key"), "PRIVATE KEY", identity.key().getEncoded()));
+                pem(directory.resolve("key"), "PRIVATE KEY", identity.key().getEncoded()));
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create("https://127.0.0.1:" + port + "/grpc.health.v1.Health/Check"))
                 .header("content-type", "application/grpc")
@@ -137,15 +138,15 @@ final class GrpcPortsTest {
         try (Agent _ = Agent.start(AgentTest.config(AgentTest.freePort(), fragment), ID, controls());
                 HttpClient known = client(authority, identity);
                 HttpClient unknown = client(authority, null)) {
-            HttpResponse<byte[]> answer = known.send(request, HttpResponse.BodyHandlers.ofByteArray());
-            assertThat(answer.version()).isEqualTo(HttpClient.Version.HTTP_2);
-            assertThat(answer.body()).containsExactly(0, 0, 0, 0, 2, 8, 1);
+            HttpResponse<byte[]> response = known.send(request, HttpResponse.BodyHandlers.ofByteArray());
+            assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
+            assertThat(response.body()).containsExactly(0, 0, 0, 0, 2, 8, 1);
             assertThatThrownBy(() -> unknown.send(request, HttpResponse.BodyHandlers.ofByteArray()))
                     .isInstanceOf(java.io.IOException.class);
         }
     }
 
-    private static HttpClient client(FreshAuthority authority, Identity shown) throws Exception {
+    private static HttpClient client(EphemeralCa authority, Identity shown) throws Exception {
         return HttpClient.newBuilder()
                 .sslContext(TlsContexts.of(shown, List.of(authority.certificate())))
                 .build();

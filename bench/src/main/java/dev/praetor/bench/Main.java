@@ -1,6 +1,7 @@
 package dev.praetor.bench;
 
-import dev.praetor.bench.load.RefusedException;
+import dev.praetor.bench.load.Https;
+import dev.praetor.bench.load.RequestRejectedException;
 import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.report.Table;
 import dev.praetor.bench.scenario.ClientMemory;
@@ -10,7 +11,6 @@ import dev.praetor.bench.scenario.Scenario;
 import dev.praetor.bench.scenario.Scenarios;
 import dev.praetor.bench.scenario.Start;
 import dev.praetor.bench.subject.AgentProcess;
-import dev.praetor.bench.subject.Https;
 import dev.praetor.bench.subject.Servers;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
@@ -35,7 +35,7 @@ public final class Main {
         Table table =
                 new Table(options.subjects().stream().map(Options.Subject::name).toList());
         if (options.servers() == 0) {
-            measurePrograms(options, table);
+            measureBinaries(options, table);
         }
         // Alternate between the subjects for each scenario, so that drift in machine speed affects both equally.
         for (Scenario scenario : scenarios(options)) {
@@ -54,7 +54,7 @@ public final class Main {
     }
 
     /** Runs the scenarios that need an executable and cannot use a running agent. */
-    private static void measurePrograms(Options options, Table table) throws IOException, InterruptedException {
+    private static void measureBinaries(Options options, Table table) throws IOException, InterruptedException {
         List<Options.Subject> programs =
                 options.subjects().stream().filter(subject -> !subject.remote()).toList();
         for (Options.Subject program : programs) {
@@ -101,9 +101,9 @@ public final class Main {
                 results.add(new Measurement(scenario.name() + ": resident memory after", "MB", megabytes));
             }
             return results;
-        } catch (RefusedException refused) {
+        } catch (RequestRejectedException refused) {
             System.err.println(scenario.name() + " on " + subject.name() + ": " + refused.getMessage());
-            return List.of(new Measurement(scenario.name(), "", Double.NaN).refused(refused.status()));
+            return List.of(new Measurement(scenario.name(), "", Double.NaN).rejected(refused.status()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.cli;
 
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.GroupCommand;
 import dev.praetor.cli.command.acl.AclBootstrapCommand;
 import dev.praetor.cli.command.acl.AclListCommand;

@@ -1,5 +1,7 @@
 package dev.praetor.cli;
 
+import dev.praetor.cli.command.Command;
+import dev.praetor.cli.terminal.Terminal;
 import java.nio.file.InvalidPathException;
 import java.util.List;
 
@@ -28,7 +30,7 @@ public final class CommandLine {
         if (before.contains("-v") || before.contains("-version") || before.contains("--version")) {
             return runNamed("version", List.of(), terminal);
         }
-        boolean help = asksForHelp(arguments);
+        boolean help = isHelpRequest(arguments);
         if (first == arguments.size()) {
             if (help) {
                 terminal.out().println(Commands.list());
@@ -38,9 +40,9 @@ public final class CommandLine {
             return UNKNOWN_COMMAND;
         }
         String name = Commands.longest(arguments.subList(first, arguments.size()));
-        String missing = MissingCommands.find(arguments.subList(first, arguments.size()));
+        String missing = UnimplementedCommands.find(arguments.subList(first, arguments.size()));
         if (!missing.isEmpty()) {
-            terminal.error().println("Praetor does not have Consul's command \"" + missing + "\" yet.");
+            terminal.error().println("Praetor does not implement the Consul command \"" + missing + "\" yet.");
             return name.isEmpty() ? UNKNOWN_COMMAND : 1;
         }
         if (name.isEmpty() || before.contains("--")) {
@@ -80,7 +82,7 @@ public final class CommandLine {
         return code;
     }
 
-    private static boolean asksForHelp(List<String> arguments) {
+    private static boolean isHelpRequest(List<String> arguments) {
         for (String argument : arguments) {
             if (argument.equals("--")) {
                 return false;

@@ -1,6 +1,7 @@
 package dev.praetor.cli;
 
 import dev.praetor.cli.command.AgentCommand;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.EventCommand;
 import dev.praetor.cli.command.ForceLeaveCommand;
 import dev.praetor.cli.command.GroupCommand;

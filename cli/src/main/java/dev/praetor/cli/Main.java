@@ -1,5 +1,8 @@
 package dev.praetor.cli;
 
+import dev.praetor.cli.terminal.EscapingStream;
+import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.cli.terminal.Tty;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -16,8 +19,8 @@ public final class Main {
     public static void main(String[] arguments) {
         Terminal terminal = new Terminal(
                 System.in,
-                stream(FileDescriptor.out, 8192, Screen.showsOutput()),
-                stream(FileDescriptor.err, 1024, Screen.showsErrors()),
+                stream(FileDescriptor.out, 8192, Tty.showsOutput()),
+                stream(FileDescriptor.err, 1024, Tty.showsErrors()),
                 System.getenv());
         int code = CommandLine.run(List.of(arguments), terminal);
         terminal.out().flush();
@@ -32,6 +35,6 @@ public final class Main {
 
     private static PrintStream stream(FileDescriptor descriptor, int buffer, boolean screen) {
         OutputStream out = new BufferedOutputStream(new FileOutputStream(descriptor), buffer);
-        return screen ? new ScreenStream(out) : new PrintStream(out, false, StandardCharsets.UTF_8);
+        return screen ? new EscapingStream(out) : new PrintStream(out, false, StandardCharsets.UTF_8);
     }
 }

@@ -3,6 +3,7 @@ package dev.praetor.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -108,11 +109,11 @@ class CommandLineTest {
     @Test
     void reportsUnimplementedConsulCommands() {
         assertThat(run("connect", "envoy", "a")).isEqualTo(127);
-        assertThat(error()).isEqualTo("Praetor does not have Consul's command \"connect\" yet.\n");
+        assertThat(error()).isEqualTo("Praetor does not implement the Consul command \"connect\" yet.\n");
         assertThat(run("peering", "-h")).isEqualTo(127);
-        assertThat(error()).isEqualTo("Praetor does not have Consul's command \"peering\" yet.\n");
+        assertThat(error()).isEqualTo("Praetor does not implement the Consul command \"peering\" yet.\n");
         assertThat(run("services", "export", "-name=a")).isEqualTo(1);
-        assertThat(error()).isEqualTo("Praetor does not have Consul's command \"services export\" yet.\n");
+        assertThat(error()).isEqualTo("Praetor does not implement the Consul command \"services export\" yet.\n");
         assertThat(run("-h")).isZero();
         assertThat(out()).contains("\n    kv ").doesNotContain("peering");
     }
@@ -375,6 +376,6 @@ class CommandLineTest {
     @Test
     void explainsThatABarePortIsNotAnAddress() {
         run("kv", "get", "-http-addr=8500", "a");
-        assertThat(error()).contains("lookup 8500: no such host (8500 alone is a port: write 127.0.0.1:8500)");
+        assertThat(error()).contains("lookup 8500: no such host (8500 is only a port: use 127.0.0.1:8500)");
     }
 }

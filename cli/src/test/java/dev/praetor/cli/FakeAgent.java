@@ -2,6 +2,7 @@ package dev.praetor.cli;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -42,10 +43,10 @@ public final class FakeAgent implements AutoCloseable {
             requests.add(request + (body.isEmpty() ? "" : " " + body));
             headers.add(exchange.getRequestHeaders());
             int query = request.indexOf('?');
-            Response answer = responses.getOrDefault(
+            Response response = responses.getOrDefault(
                     query < 0 ? request : request.substring(0, query), new Response(404, "no answer for " + request));
-            byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(answer.status(), bytes.length == 0 ? -1 : bytes.length);
+            byte[] bytes = response.body().getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(response.status(), bytes.length == 0 ? -1 : bytes.length);
             exchange.getResponseBody().write(bytes);
             exchange.close();
         });
@@ -54,13 +55,13 @@ public final class FakeAgent implements AutoCloseable {
     }
 
     /** Sets the response for a method and path, such as {@code GET /v1/agent/self}. */
-    public FakeAgent answer(String request, int status, String body) {
+    public FakeAgent response(String request, int status, String body) {
         responses.put(request, new Response(status, body));
         return this;
     }
 
-    public FakeAgent answer(String request, String body) {
-        return answer(request, 200, body);
+    public FakeAgent response(String request, String body) {
+        return response(request, 200, body);
     }
 
     /** The listen address as {@code host:port}. */

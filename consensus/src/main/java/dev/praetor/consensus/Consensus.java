@@ -94,7 +94,7 @@ public interface Consensus extends AutoCloseable {
     /**
      * Returns the heartbeat interval, which is how long an idle leader may be silent. Zero if there are no heartbeats.
      */
-    default Duration leaderSilence() {
+    default Duration timeSinceLeaderContact() {
         return Duration.ZERO;
     }
 

@@ -24,9 +24,9 @@ public final class LeadershipFeed {
     /** Confined to the loop. */
     private final List<Consumer<Leadership>> listeners = new ArrayList<>();
     /** The last value delivered to listeners. Confined to the loop. */
-    private Leadership told = new Leadership(0, "", false);
+    private Leadership notified = new Leadership(0, "", false);
 
-    private volatile Leadership newest = told;
+    private volatile Leadership newest = notified;
 
     public LeadershipFeed(Executor executor) {
         loop = new SerialLoop(executor, this::deliver);
@@ -47,7 +47,7 @@ public final class LeadershipFeed {
                     .log(leadership.leading() ? "entering leader state" : "entering follower state");
         }
         newest = leadership;
-        events.add(() -> tellAll(leadership));
+        events.add(() -> notifyListeners(leadership));
         loop.wake();
     }
 
@@ -55,7 +55,7 @@ public final class LeadershipFeed {
     public void listen(Consumer<Leadership> listener) {
         events.add(() -> {
             listeners.add(listener);
-            tell(listener, told);
+            deliver(listener, notified);
         });
         loop.wake();
     }
@@ -66,14 +66,14 @@ public final class LeadershipFeed {
         }
     }
 
-    private void tellAll(Leadership leadership) {
-        told = leadership;
+    private void notifyListeners(Leadership leadership) {
+        notified = leadership;
         for (Consumer<Leadership> listener : listeners) {
-            tell(listener, leadership);
+            deliver(listener, leadership);
         }
     }
 
-    private static void tell(Consumer<Leadership> listener, Leadership leadership) {
+    private static void deliver(Consumer<Leadership> listener, Leadership leadership) {
         Tasks.run("leadership_listener", () -> listener.accept(leadership));
     }
 }

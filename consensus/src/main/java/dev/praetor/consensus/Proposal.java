@@ -11,7 +11,7 @@ public final class Proposal {
     private final Command command;
     private final long expectedTerm;
     private final PendingReply<Submission> reply = new PendingReply<>();
-    private final long madeNanos = System.nanoTime();
+    private final long createdNanos = System.nanoTime();
 
     public Proposal(Command command, long expectedTerm) {
         this.command = command;
@@ -28,7 +28,7 @@ public final class Proposal {
 
     /** Returns the time since the command was proposed. */
     public long waitedNanos(long nowNanos) {
-        return Math.max(0, nowNanos - madeNanos);
+        return Math.max(0, nowNanos - createdNanos);
     }
 
     /** Returns whether the command may be appended in the given term. */
@@ -43,7 +43,7 @@ public final class Proposal {
     /**
      * Completes the reply. An exception from the caller's callback is logged and does not affect the rest of the batch.
      */
-    public void answer(Submission submission) {
+    public void response(Submission submission) {
         try {
             reply.succeed(submission);
         } catch (RuntimeException | Error broken) {

@@ -34,8 +34,8 @@ public interface RaftObserver {
     default void readConfirmed(long tookNanos) {}
 
     /** Called when this follower's election timeout expires without contact from the leader. */
-    default void leaderUnheard() {}
+    default void leaderContactLost() {}
 
     /** Called when this leader steps down because it lost contact with a quorum. */
-    default void majorityUnheard() {}
+    default void quorumContactLost() {}
 }

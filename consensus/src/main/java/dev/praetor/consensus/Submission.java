@@ -27,7 +27,7 @@ public sealed interface Submission {
     record Unknown(String reason) implements Submission {}
 
     /** Returns the reason a command failed or may have failed, or an empty string if it succeeded. */
-    static String fault(Outcome<Submission> outcome) {
+    static String error(Outcome<Submission> outcome) {
         return switch (outcome) {
             case Outcome.Failure<Submission>(Throwable cause) -> String.valueOf(cause.getMessage());
             case Outcome.Success<Submission>(Submission submission) ->

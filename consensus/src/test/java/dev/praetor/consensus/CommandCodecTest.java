@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

@@ -12,8 +12,8 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.TestCluster.TestNode;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
 import dev.praetor.state.kv.ListEntries;
+import dev.praetor.state.modules.MessageType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,23 +109,23 @@ abstract class ConsensusContract {
     @Test
     void repliesAfterPublishingAndNotifyingTheListener() throws InterruptedException {
         TestNode node = alone();
-        List<String> faults = new CopyOnWriteArrayList<>();
+        List<String> errors = new CopyOnWriteArrayList<>();
         CountDownLatch done = new CountDownLatch(500);
         for (int number = 0; number < 500; number++) {
             node.consensus().apply(set("k" + number, "v"), Consensus.ANY_TERM).whenDone(outcome -> {
                 Submission submission = ((dev.praetor.base.reply.Outcome.Success<Submission>) outcome).value();
                 long index = ((Submission.Applied) submission).index();
                 if (node.consensus().snapshot().index() < index) {
-                    faults.add("not published: " + index);
+                    errors.add("not published: " + index);
                 }
                 if (node.recorder().lastIndex < index) {
-                    faults.add("listener not told: " + index);
+                    errors.add("listener not told: " + index);
                 }
                 done.countDown();
             });
         }
         assertThat(done.await(30, TimeUnit.SECONDS)).isTrue();
-        assertThat(faults).isEmpty();
+        assertThat(errors).isEmpty();
         assertThat(node.recorder().indexes).isSorted();
     }
 
@@ -141,11 +141,11 @@ abstract class ConsensusContract {
     @Test
     void newListenerReceivesCurrentLeadershipFirst() {
         TestNode node = alone();
-        List<Leadership> told = new CopyOnWriteArrayList<>();
-        node.consensus().onLeadership(told::add);
-        await().until(() -> !told.isEmpty());
-        assertThat(told.getFirst()).isEqualTo(node.consensus().leadership());
-        assertThat(told.getFirst().leaderId()).isEqualTo("a");
+        List<Leadership> notified = new CopyOnWriteArrayList<>();
+        node.consensus().onLeadership(notified::add);
+        await().until(() -> !notified.isEmpty());
+        assertThat(notified.getFirst()).isEqualTo(node.consensus().leadership());
+        assertThat(notified.getFirst().leaderId()).isEqualTo("a");
     }
 
     @Test

@@ -15,7 +15,7 @@ import dev.praetor.consensus.jraft.rpc.InProcessTransport;
 import dev.praetor.consensus.jraft.rpc.Peers;
 import dev.praetor.consensus.jraft.rpc.RaftMessage;
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
-import dev.praetor.state.StateMachine;
+import dev.praetor.state.machine.StateMachine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.consensus.local.LocalCluster;
 import dev.praetor.consensus.local.LocalConsensus;
-import dev.praetor.state.StateMachine;
+import dev.praetor.state.machine.StateMachine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

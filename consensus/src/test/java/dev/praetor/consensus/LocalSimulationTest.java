@@ -9,8 +9,8 @@ import dev.praetor.base.time.ManualTimers;
 import dev.praetor.consensus.local.LocalCluster;
 import dev.praetor.consensus.local.LocalConsensus;
 import dev.praetor.model.kv.DirEntry;
-import dev.praetor.state.StateMachine;
 import dev.praetor.state.kv.ListEntries;
+import dev.praetor.state.machine.StateMachine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -89,7 +89,7 @@ class LocalSimulationTest {
         private final Map<String, Long> indexes = new HashMap<>();
         private final Map<Long, String> leaders = new HashMap<>();
         private final Set<String> applied = new TreeSet<>();
-        private final Set<String> refused = new TreeSet<>();
+        private final Set<String> rejected = new TreeSet<>();
         private final StringBuilder trace = new StringBuilder();
         private int commands;
 
@@ -186,7 +186,7 @@ class LocalSimulationTest {
                         applied.add(key);
                         assertThat(node.snapshot().index()).as("seed %d", seed).isGreaterThanOrEqualTo(index);
                     }
-                    case Submission.NotAccepted _ -> refused.add(key);
+                    case Submission.NotAccepted _ -> rejected.add(key);
                     case Submission.Unknown unknown ->
                         trace.append(key).append(unknown).append('\n');
                 }
@@ -216,7 +216,7 @@ class LocalSimulationTest {
                     found.add(entry.key().utf8());
                 }
                 assertThat(found).as("seed %d: %s", seed, node.stats()).containsAll(applied);
-                assertThat(found).as("seed %d: %s", seed, node.stats()).doesNotContainAnyElementsOf(refused);
+                assertThat(found).as("seed %d: %s", seed, node.stats()).doesNotContainAnyElementsOf(rejected);
                 keys.add(found);
             }
             assertThat(Set.copyOf(keys)).as("seed %d: states", seed).hasSize(1);

@@ -10,7 +10,7 @@ import dev.praetor.consensus.jraft.JRaftConsensus;
 import dev.praetor.consensus.jraft.JRaftSettings;
 import dev.praetor.consensus.jraft.net.LoopbackNetwork;
 import dev.praetor.consensus.jraft.net.NetworkTransport;
-import dev.praetor.state.StateMachine;
+import dev.praetor.state.machine.StateMachine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -21,5 +21,5 @@ public interface AdmissionRule {
      * @return the reason for rejecting all of them, or {@code null} to admit them
      */
     @Nullable
-    String refuse(List<Member> members);
+    String reject(List<Member> members);
 }

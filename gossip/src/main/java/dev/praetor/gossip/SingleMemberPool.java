@@ -184,15 +184,15 @@ public final class SingleMemberPool implements Pool {
         if (!malformed.isEmpty()) {
             return Reply.of(new KeyringResult(1, 0, 0, Map.of(), Map.of(), Map.of(), malformed));
         }
-        return refused("No keyring to modify (encryption not enabled)");
+        return rejected("No keyring to modify (encryption not enabled)");
     }
 
     @Override
     public Reply<KeyringResult> listKeys(int relayFactor) {
-        return refused("Keyring is empty (encryption not enabled)");
+        return rejected("Keyring is empty (encryption not enabled)");
     }
 
-    private Reply<KeyringResult> refused(String reason) {
+    private Reply<KeyringResult> rejected(String reason) {
         Map<String, String> messages = Map.of(self().name(), reason);
         return Reply.of(new KeyringResult(1, 1, 1, messages, Map.of(), Map.of(), "1/1 nodes reported failure"));
     }

@@ -1,9 +1,9 @@
 package dev.praetor.grpc;
 
 import dev.praetor.grpc.Status.Code;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.route.DatacenterCalls;
 import dev.praetor.server.route.LeaderHold;
-import dev.praetor.server.route.RpcException;
 
 /**
  * Maps RPC errors to gRPC statuses. Consul reports most errors as UNKNOWN, which its agents retry for several seconds.

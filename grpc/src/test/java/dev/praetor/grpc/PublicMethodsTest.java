@@ -14,9 +14,9 @@ import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenDeleteRequest;
 import dev.praetor.model.acl.ACLTokenSetRequest;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.Caller;
 import dev.praetor.server.ServerNode;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Caller;
 import io.grpc.Metadata;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -100,7 +100,7 @@ final class PublicMethodsTest {
 
     @Test
     void watchServersRunsUntilTokenIsDeleted() {
-        await().until(() -> !node.servers().servers().isEmpty());
+        await().until(() -> !node.serverHealth().servers().isEmpty());
         ACLToken token = newToken();
         GrpcClient.Call call = call(PublicMethods.WATCH_SERVERS, token.secretId(), new MessageWriter());
         assertThat(servers(call.message())).containsExactly(GuardedNode.ID + " 127.0.0.1 1.21.4 ");

@@ -40,7 +40,7 @@ final class PlainTransport implements TransportSecurity {
     }
 
     @Override
-    public @Nullable String serverRefusal(@Nullable SSLSession session) {
+    public @Nullable String serverRejection(@Nullable SSLSession session) {
         return null;
     }
 }

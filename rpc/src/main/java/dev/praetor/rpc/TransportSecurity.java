@@ -54,5 +54,5 @@ public interface TransportSecurity {
      * @return the reason for rejecting the client, for the log, or {@code null} to accept it
      */
     @Nullable
-    String serverRefusal(@Nullable SSLSession session);
+    String serverRejection(@Nullable SSLSession session);
 }

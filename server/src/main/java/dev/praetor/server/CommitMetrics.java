@@ -1,6 +1,7 @@
 package dev.praetor.server;
 
 import dev.praetor.consensus.CommitListener;
+import dev.praetor.server.module.LogObserver;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;

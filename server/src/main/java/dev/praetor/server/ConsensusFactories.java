@@ -8,6 +8,9 @@ import dev.praetor.consensus.jraft.JRaftSettings;
 import dev.praetor.consensus.jraft.rpc.InProcessTransport;
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
 import dev.praetor.consensus.local.LocalConsensus;
+import dev.praetor.server.cluster.ServerLinks;
+import dev.praetor.server.module.ServerTools;
+import dev.praetor.server.settings.ServerSettings;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +32,8 @@ final class ConsensusFactories {
     static ConsensusFactory of(ServerSettings settings, ServerTools tools, FatalErrorHandler fatal) {
         Path directory = directory(settings);
         if (directory == null) {
-            return (machine, listener) ->
-                    LocalConsensus.alone(ServerNode.member(settings), machine, listener, tools.clock(), tools.timers());
+            return (machine, listener) -> LocalConsensus.singleNode(
+                    ServerNode.member(settings), machine, listener, tools.clock(), tools.timers());
         }
         Member self = ServerNode.member(settings);
         ServerLinks links = tools.links();
@@ -50,7 +53,7 @@ final class ConsensusFactories {
                 transport == null ? new InProcessTransport(tools.timers()) : transport,
                 links == null ? nobody -> "" : links::address,
                 tools.timers(),
-                tools.log().raft(),
+                tools.logObserver().raft(),
                 fatal);
     }
 }

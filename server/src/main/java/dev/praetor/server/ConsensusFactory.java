@@ -2,7 +2,7 @@ package dev.praetor.server;
 
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.Consensus;
-import dev.praetor.state.StateMachine;
+import dev.praetor.state.machine.StateMachine;
 
 /** Starts a server's Raft node. */
 @FunctionalInterface

@@ -1,12 +1,15 @@
 package dev.praetor.server;
 
 import dev.praetor.consensus.Consensus;
+import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.leader.MemberReconciler;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
+import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.raft.Bootstrap;
-import dev.praetor.server.raft.MissingCluster;
+import dev.praetor.server.raft.MissingClusterWarning;
+import dev.praetor.server.settings.ServerSettings;
 
 /** Cluster membership: bootstrapping Raft, and reconciling gossip members with the catalog and Raft. */
 final class MembershipModule implements ServerModule {
@@ -22,8 +25,8 @@ final class MembershipModule implements ServerModule {
                         settings.nodeId(),
                         context.consensus(),
                         context.pools().lan(),
-                        tools.rule(),
-                        tools.duties(),
+                        tools.serverRule(),
+                        tools.leaderObserver(),
                         tools.clock(),
                         tools.timers(),
                         executor,
@@ -38,14 +41,20 @@ final class MembershipModule implements ServerModule {
             return;
         }
         if (!settings.bootstrap()) {
-            MissingCluster.of(settings, consensus, tools.pools().lan(), tools.timers())
-                    .begin();
+            MissingClusterWarning.of(settings, consensus, tools.pools().lan(), tools.timers())
+                    .start();
         }
         if (settings.bootstrapExpect() >= 2) {
             Bootstrap bootstrap = new Bootstrap(
-                    settings, consensus, tools.pools(), tools.rule(), links, tools.timers(), tools.leaderExecutor());
+                    settings,
+                    consensus,
+                    tools.pools(),
+                    tools.serverRule(),
+                    links,
+                    tools.timers(),
+                    tools.leaderExecutor());
             tools.pools().lanEvents().add(bootstrap);
-            bootstrap.look();
+            bootstrap.check();
         }
     }
 }

@@ -1,12 +1,12 @@
 package dev.praetor.server;
 
 import dev.praetor.consensus.Consensus;
-import dev.praetor.server.leader.LeaderDuties;
-import dev.praetor.server.leader.LeaderDuty;
+import dev.praetor.protocol.Method;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.dispatch.Services;
+import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.server.leader.LeaderTasks;
 import dev.praetor.server.module.ModuleRegistry;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.ServiceMethod;
-import dev.praetor.server.route.Services;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -16,12 +16,12 @@ import java.util.function.Function;
 final class Registrations implements ModuleRegistry {
 
     private final Services.Builder services = Services.builder();
-    private final LeaderDuties leaderTasks;
+    private final LeaderTasks leaderTasks;
     private final List<Runnable> onStart = new ArrayList<>();
     private final List<Runnable> beforeRaftStops = new ArrayList<>();
     private final List<Runnable> afterRaftStops = new ArrayList<>();
 
-    Registrations(LeaderDuties leaderTasks) {
+    Registrations(LeaderTasks leaderTasks) {
         this.leaderTasks = leaderTasks;
     }
 
@@ -31,7 +31,7 @@ final class Registrations implements ModuleRegistry {
     }
 
     @Override
-    public <T extends LeaderDuty> T leaderTask(String name, Function<Executor, T> factory) {
+    public <T extends LeaderTask> T leaderTask(String name, Function<Executor, T> factory) {
         return leaderTasks.add(name, factory);
     }
 

@@ -2,24 +2,28 @@ package dev.praetor.server;
 
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
-import dev.praetor.server.auth.GuardedCalls;
+import dev.praetor.protocol.Router;
 import dev.praetor.server.auth.StateTokenResolver;
-import dev.praetor.server.auth.StreamTokens;
 import dev.praetor.server.auth.TokenResolver;
+import dev.praetor.server.cluster.ServerLinks;
+import dev.praetor.server.dispatch.GuardedCalls;
+import dev.praetor.server.dispatch.Services;
+import dev.praetor.server.dispatch.StreamTokens;
+import dev.praetor.server.endpoint.acl.AclInitializer;
 import dev.praetor.server.feature.FeatureGate;
 import dev.praetor.server.feature.GatedRouter;
-import dev.praetor.server.leader.AclInitializer;
+import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.replication.Replication;
 import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.LeaderTokens;
 import dev.praetor.server.route.Placement;
 import dev.praetor.server.route.RemoteLeader;
-import dev.praetor.server.route.Router;
 import dev.praetor.server.route.ServerClient;
 import dev.praetor.server.route.ServerRouter;
-import dev.praetor.server.route.Services;
 import dev.praetor.server.route.StreamAdmission;
+import dev.praetor.server.settings.ServerSettings;
+import dev.praetor.server.settings.ServerTimings;
 import dev.praetor.server.snapshot.GuardedSnapshots;
 import dev.praetor.server.snapshot.LocalSnapshots;
 import dev.praetor.server.snapshot.RoutedSnapshots;
@@ -80,11 +84,11 @@ final class RequestRouting implements AutoCloseable {
                 settings.datacenter(),
                 settings.acl().allowByDefault());
         TokenResolver local = LeaderTokens.awaited(stored, tools.links(), leader, tools.timers());
-        return settings.acl().around().apply(replication.rights(local, tools.watchExecutor()));
+        return settings.acl().resolverDecorator().apply(replication.tokenResolver(local, tools.watchExecutor()));
     }
 
     private boolean hasInitialTokens() {
-        return settings.primary().isHere()
+        return settings.primary().isPrimary()
                 ? AclInitializer.isDone(consensus.snapshot(), settings.acl())
                 : replication.isPrepared();
     }
@@ -112,8 +116,8 @@ final class RequestRouting implements AutoCloseable {
                 SnapshotSettings.of(settings.dataDirectory()));
         return new RoutedSnapshots(
                 placement,
-                new GuardedSnapshots(local, guard::rightsAtStart),
-                links == null || leader == null ? local : new SnapshotClient(leader, links.archives(), executor),
+                new GuardedSnapshots(local, guard::initialPermissions),
+                links == null || leader == null ? local : new SnapshotClient(leader, links.snapshots(), executor),
                 datacenter -> datacenters.snapshots(datacenter, executor));
     }
 

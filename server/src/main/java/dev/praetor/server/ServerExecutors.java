@@ -3,8 +3,12 @@ package dev.praetor.server;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
+import dev.praetor.server.cluster.Pools;
+import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.leader.LeaderObserver;
-import dev.praetor.server.leader.ServerRule;
+import dev.praetor.server.members.ServerRule;
+import dev.praetor.server.module.LogObserver;
+import dev.praetor.server.module.ServerTools;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -25,7 +29,7 @@ final class ServerExecutors implements AutoCloseable {
 
     private static final int WATCH_THREADS = 2;
     private static final int READ_THREADS = 2;
-    private static final int WAITING_READS = 1024;
+    private static final int MAX_QUEUED_READS = 1024;
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
 
     private final ExecutorService watch = ignoringLateTasks(
@@ -35,7 +39,7 @@ final class ServerExecutors implements AutoCloseable {
             READ_THREADS,
             0,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(WAITING_READS),
+            new ArrayBlockingQueue<>(MAX_QUEUED_READS),
             Thread.ofPlatform().daemon().name("read-", 0).factory());
     private final ExecutorService leader =
             ignoringLateTasks(1, Thread.ofPlatform().daemon().name("leader").factory());
@@ -47,7 +51,7 @@ final class ServerExecutors implements AutoCloseable {
             Pools pools,
             ServerRule rule,
             LogObserver log,
-            LeaderObserver duties,
+            LeaderObserver tasks,
             @Nullable ServerLinks links) {
         tools = new ServerTools(
                 clock,
@@ -59,7 +63,7 @@ final class ServerExecutors implements AutoCloseable {
                 pools,
                 rule,
                 log,
-                duties,
+                tasks,
                 links);
     }
 

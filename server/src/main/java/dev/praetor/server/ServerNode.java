@@ -8,22 +8,31 @@ import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Member;
 import dev.praetor.model.catalog.Node;
+import dev.praetor.protocol.Router;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.SnapshotRpcHandler;
-import dev.praetor.server.auth.AclChanges;
 import dev.praetor.server.auth.TokenResolver;
 import dev.praetor.server.autopilot.AutopilotOverview;
+import dev.praetor.server.cluster.Pools;
+import dev.praetor.server.cluster.ServerLinks;
+import dev.praetor.server.dispatch.AclChanges;
+import dev.praetor.server.dispatch.Services;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.acl.AclModule;
+import dev.praetor.server.endpoint.catalog.CatalogModule;
 import dev.praetor.server.endpoint.config.ConfigModule;
 import dev.praetor.server.endpoint.coordinate.CoordinateModule;
 import dev.praetor.server.endpoint.event.EventModule;
 import dev.praetor.server.endpoint.federation.FederationModule;
+import dev.praetor.server.endpoint.health.HealthModule;
 import dev.praetor.server.endpoint.intention.IntentionModule;
+import dev.praetor.server.endpoint.internal.InternalModule;
 import dev.praetor.server.endpoint.keyring.KeyringModule;
 import dev.praetor.server.endpoint.kv.KvModule;
 import dev.praetor.server.endpoint.operator.OperatorModule;
+import dev.praetor.server.endpoint.praetor.PraetorModule;
 import dev.praetor.server.endpoint.query.QueryModule;
+import dev.praetor.server.endpoint.removal.RemovalModule;
 import dev.praetor.server.endpoint.session.SessionModule;
 import dev.praetor.server.endpoint.status.StatusModule;
 import dev.praetor.server.endpoint.txn.TxnModule;
@@ -31,26 +40,27 @@ import dev.praetor.server.events.PoolBroadcast;
 import dev.praetor.server.feature.FeatureGate;
 import dev.praetor.server.feature.FeatureSource;
 import dev.praetor.server.feature.RpcFeatureSource;
-import dev.praetor.server.leader.LeaderDuties;
 import dev.praetor.server.leader.LeaderObserver;
-import dev.praetor.server.leader.ServerRule;
+import dev.praetor.server.leader.LeaderTasks;
 import dev.praetor.server.leader.StateReplacement;
-import dev.praetor.server.members.OwnServersOnly;
+import dev.praetor.server.members.PraetorServersOnly;
+import dev.praetor.server.members.ServerRule;
 import dev.praetor.server.members.ServerTags;
 import dev.praetor.server.module.CommitListeners;
+import dev.praetor.server.module.LogObserver;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
+import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.replication.Replication;
-import dev.praetor.server.route.Router;
 import dev.praetor.server.route.RpcCalls;
-import dev.praetor.server.route.Services;
 import dev.praetor.server.route.StreamAdmission;
+import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.snapshot.SnapshotConnections;
 import dev.praetor.server.snapshot.SnapshotService;
 import dev.praetor.server.wan.DatacenterRoutes;
 import dev.praetor.server.watch.Watches;
-import dev.praetor.state.StateMachine;
 import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.machine.StateMachine;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -95,10 +105,10 @@ public final class ServerNode implements AutoCloseable {
         release.extraModules().forEach(module -> module.addListeners(listeners));
         StateReplacement replacement = new StateReplacement();
         AclChanges aclChanges = new AclChanges(tools.watchExecutor());
-        listeners.add("leader", (_, _) -> {}, _ -> replacement.happened());
+        listeners.add("leader", (_, _) -> {}, _ -> replacement.onReplaced());
         listeners.add("watches", watches::committed, watches::replaced);
         listeners.add("acl_changes", (_, changes) -> aclChanges.committed(changes), _ -> aclChanges.replaced());
-        listeners.add("raft_metrics", new CommitMetrics(tools.log()));
+        listeners.add("raft_metrics", new CommitMetrics(tools.logObserver()));
         Consensus raft = factory.start(
                 new StateMachine(FIRST_INDEX_OFFSET, failure -> Tasks.failed("fsm_apply", failure)), listeners);
         NodeNames nodeNames = new NodeNames(raft, tools.pools().lan(), settings.nodeId(), settings.nodeName());
@@ -120,7 +130,7 @@ public final class ServerNode implements AutoCloseable {
                 tools.clock(),
                 tools.timers(),
                 tools.leaderExecutor(),
-                tools.duties());
+                tools.leaderObserver());
         routing = new RequestRouting(settings, tools, consensus, replication);
         aclChanges.attach(routing.guard());
         ServerContext context = new ServerContext(
@@ -135,7 +145,7 @@ public final class ServerNode implements AutoCloseable {
                 gate,
                 new PoolBroadcast(tools.pools().lan()),
                 nodeNames);
-        LeaderDuties leaderTasks = new LeaderDuties(tools.leaderExecutor(), tools.timers(), nodeNames);
+        LeaderTasks leaderTasks = new LeaderTasks(tools.leaderExecutor(), tools.timers(), nodeNames);
         registrations = new Registrations(leaderTasks);
         modules.forEach(module -> module.register(registrations, context));
         registrations.requireDeclaredMethods();
@@ -190,7 +200,7 @@ public final class ServerNode implements AutoCloseable {
      * @param timers driven by the clock; must outlive the server
      * @param pools the gossip pools; must outlive the server
      * @param log receives Raft metrics
-     * @param duties receives the timings of leader tasks
+     * @param tasks receives the timings of leader tasks
      * @param links connections to other servers; {@code null} for a standalone server
      * @param fatal called on an unrecoverable error such as a full disk; the process must then exit
      * @throws dev.praetor.consensus.ConsensusStartException if the data on disk is unusable; the data is left unchanged
@@ -201,11 +211,11 @@ public final class ServerNode implements AutoCloseable {
             Timers timers,
             Pools pools,
             LogObserver log,
-            LeaderObserver duties,
+            LeaderObserver tasks,
             @Nullable ServerLinks links,
             FatalErrorHandler fatal) {
-        ServerRule rule = links == null ? ServerRule.ALL : new OwnServersOnly(pools, settings.datacenter());
-        ServerExecutors tools = new ServerExecutors(clock, timers, pools, rule, log, duties, links);
+        ServerRule rule = links == null ? ServerRule.ALL : new PraetorServersOnly(pools, settings.datacenter());
+        ServerExecutors tools = new ServerExecutors(clock, timers, pools, rule, log, tasks, links);
         try {
             return new ServerNode(
                     settings,
@@ -225,7 +235,7 @@ public final class ServerNode implements AutoCloseable {
                 settings,
                 Clock.SYSTEM,
                 timers,
-                ServerTags.alone(settings),
+                ServerTags.standalone(settings),
                 LogObserver.NONE,
                 LeaderObserver.NONE,
                 null,
@@ -266,7 +276,7 @@ public final class ServerNode implements AutoCloseable {
     }
 
     /** Returns the handler for snapshot connections on the server port. */
-    public SnapshotRpcHandler archives() {
+    public SnapshotRpcHandler snapshotHandler() {
         return new SnapshotConnections(snapshots);
     }
 
@@ -276,7 +286,7 @@ public final class ServerNode implements AutoCloseable {
     }
 
     /** Returns the token resolver for requests that the enclosing agent handles itself. */
-    public TokenResolver rights() {
+    public TokenResolver tokenResolver() {
         return routing.tokens();
     }
 
@@ -296,7 +306,7 @@ public final class ServerNode implements AutoCloseable {
     }
 
     /** Returns the health of the servers, for metrics. */
-    public AutopilotOverview servers() {
+    public AutopilotOverview serverHealth() {
         return operator.autopilot().overview();
     }
 
@@ -308,8 +318,8 @@ public final class ServerNode implements AutoCloseable {
     }
 
     /** Registers a listener that receives server health every few seconds and on changes. It must not block. */
-    public void onServers(Consumer<AutopilotOverview> listener) {
-        operator.autopilot().onLook(listener);
+    public void onServerHealth(Consumer<AutopilotOverview> listener) {
+        operator.autopilot().onPoll(listener);
     }
 
     /** Returns the number of session TTLs this server is tracking, or 0 if it is not the leader. */

@@ -9,15 +9,17 @@ import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.request.KeyRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.StatusMethods;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.cluster.Pools;
 import dev.praetor.server.members.LanServers;
 import dev.praetor.server.members.ServerSelector;
 import dev.praetor.server.route.CallTimes;
-import dev.praetor.server.route.Caller;
 import dev.praetor.server.route.ClientRouter;
 import dev.praetor.server.route.FailFastRouter;
 import dev.praetor.server.route.LeaderHold;
-import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.QueryTimes;
 import dev.praetor.server.route.ServerClient;
 import java.time.Duration;
@@ -50,7 +52,7 @@ class ClientRouterTest {
 
     ClientRouterTest() {
         cluster.timers.advance(TestCluster.ELECTION.plusSeconds(4));
-        servers.look();
+        servers.refresh();
     }
 
     @AfterEach
@@ -61,7 +63,7 @@ class ClientRouterTest {
 
     private TestServer.Call<IndexedDirEntries> read(QueryOptions options) {
         KeyRequest request = new KeyRequest("", Bytes.of("k"), options);
-        return new TestServer.Call<>(client.call(Methods.KVS_GET, request, Caller.SELF));
+        return new TestServer.Call<>(client.call(KvMethods.GET, request, Caller.SELF));
     }
 
     private TestServer.Call<IndexedDirEntries> read() {
@@ -105,12 +107,12 @@ class ClientRouterTest {
         KeyRequest request = new KeyRequest(
                 "", Bytes.of("k"), new QueryOptionsBuilder().allowStale(true).build());
         kill(choice.server());
-        assertThat(new TestServer.Call<>(brief.call(Methods.KVS_GET, request, Caller.SELF))
+        assertThat(new TestServer.Call<>(brief.call(KvMethods.GET, request, Caller.SELF))
                         .value()
                         .entries())
                 .hasSize(1);
         running.forEach(TestServer::close);
-        assertThat(new TestServer.Call<>(brief.call(Methods.KVS_GET, request, Caller.SELF)).failed())
+        assertThat(new TestServer.Call<>(brief.call(KvMethods.GET, request, Caller.SELF)).failed())
                 .isTrue();
     }
 
@@ -145,12 +147,12 @@ class ClientRouterTest {
 
     @Test
     void returnsRejectionImmediatelyAndSwitchesServer() {
-        ServerAddress asked = choice.server();
+        ServerAddress requested = choice.server();
         KeyRequest elsewhere = new KeyRequest("mars", Bytes.of("k"), TestServer.DEFAULT);
         TestServer.Call<IndexedDirEntries> read =
-                new TestServer.Call<>(client.call(Methods.KVS_GET, elsewhere, Caller.SELF));
+                new TestServer.Call<>(client.call(KvMethods.GET, elsewhere, Caller.SELF));
         assertThat(read.error()).isEqualTo("rpc error making call: No path to datacenter");
-        assertThat(choice.server()).isNotEqualTo(asked);
+        assertThat(choice.server()).isNotEqualTo(requested);
     }
 
     @Test
@@ -158,10 +160,10 @@ class ClientRouterTest {
         for (String name : List.of(TestServer.NODE, "server-1", "server-2")) {
             cluster.gossip.left(name);
         }
-        servers.look();
+        servers.refresh();
         assertThat(read().error()).isEqualTo("No known Consul servers");
         TestServer.Call<String> leader =
-                new TestServer.Call<>(client.call(Methods.STATUS_LEADER, DCSpecificRequestCodec.ZERO, Caller.SELF));
+                new TestServer.Call<>(client.call(StatusMethods.LEADER, DCSpecificRequestCodec.ZERO, Caller.SELF));
         assertThat(leader.error()).isEqualTo("No known Consul servers");
         assertThatThrownBy(choice::server).hasMessage("No known Consul servers");
     }
@@ -180,7 +182,7 @@ class ClientRouterTest {
     void neverSelectsFailedServer() {
         ServerAddress gone = choice.server();
         cluster.gossip.failed(gone.nodeName());
-        servers.look();
+        servers.refresh();
         assertThat(choice.server()).isNotEqualTo(gone);
         assertThat(choice.shuffled()).hasSize(2).doesNotContain(gone);
         choice.prefer(gone);

@@ -11,19 +11,23 @@ import dev.praetor.model.coordinate.CoordinateUpdateRequest;
 import dev.praetor.model.coordinate.Coordinates;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
+import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.request.DCSpecificRequest;
-import dev.praetor.model.request.KVSRequest;
 import dev.praetor.model.request.KeyRequest;
 import dev.praetor.model.request.QuerySource;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.CoordinateMethods;
+import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.AclSettings;
-import dev.praetor.server.replication.PrimarySettings;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.server.settings.PrimarySettings;
+import dev.praetor.server.settings.ServerSettings;
+import dev.praetor.server.settings.ServerTimings;
 import dev.praetor.server.watch.WatchSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +44,7 @@ class DurableServerTest {
     private static final ServerTimings TIMINGS = new ServerTimings(
             ServerTimings.DEFAULT.rpcHold(),
             ServerTimings.DEFAULT.rpcClient(),
-            ServerTimings.DEFAULT.shortestSessionTtl(),
+            ServerTimings.DEFAULT.minSessionTtl(),
             ServerTimings.DEFAULT.reconcile(),
             ServerTimings.DEFAULT.tombstoneTtl(),
             ServerTimings.DEFAULT.tombstoneGranularity(),
@@ -56,7 +60,7 @@ class DurableServerTest {
     private ServerNode start(Path directory) {
         ServerSettings settings = new ServerSettings(
                 "dc1",
-                PrimarySettings.here("dc1"),
+                PrimarySettings.forPrimary("dc1"),
                 "server-1",
                 TestServer.ID,
                 "127.0.0.1",
@@ -83,7 +87,7 @@ class DurableServerTest {
         CompletableFuture<R> result = new CompletableFuture<>();
         node.router().call(method, request, Caller.SELF).whenDone(outcome -> {
             switch (outcome) {
-                case Outcome.Success<RpcResponse<R>>(RpcResponse<R> answer) -> result.complete(answer.value());
+                case Outcome.Success<RpcResponse<R>>(RpcResponse<R> response) -> result.complete(response.value());
                 case Outcome.Failure<RpcResponse<R>>(Throwable cause) -> result.completeExceptionally(cause);
             }
         });
@@ -96,7 +100,7 @@ class DurableServerTest {
         try (ServerNode node = start(directory)) {
             call(
                     node,
-                    Methods.KVS_APPLY,
+                    KvMethods.APPLY,
                     new KVSRequest(
                             "",
                             "set",
@@ -115,7 +119,7 @@ class DurableServerTest {
             ServiceSpecificRequest consul =
                     new ServiceSpecificRequestBuilder().serviceName("consul").build();
             await().untilAsserted(() -> assertThat(
-                            call(node, Methods.CATALOG_SERVICE_NODES, consul).serviceNodes())
+                            call(node, CatalogMethods.SERVICE_NODES, consul).serviceNodes())
                     .hasSize(1));
         }
     }
@@ -128,7 +132,7 @@ class DurableServerTest {
         Coordinate kept = new Coordinate("server-1", "", "", Coordinates.origin());
         try (ServerNode node = start(directory)) {
             await().untilAsserted(() -> {
-                call(node, Methods.COORDINATE_UPDATE, update);
+                call(node, CoordinateMethods.UPDATE, update);
                 assertThat(coordinates(node)).containsExactly(kept);
             });
         }
@@ -146,13 +150,13 @@ class DurableServerTest {
     private static @Nullable List<Coordinate> coordinates(ServerNode node) {
         return call(
                         node,
-                        Methods.COORDINATE_LIST_NODES,
+                        CoordinateMethods.LIST_NODES,
                         new DCSpecificRequest(
                                 "", null, new QuerySource("", "", "", "", false, ""), "", TestServer.DEFAULT))
                 .coordinates();
     }
 
     private static IndexedDirEntries get(ServerNode node) {
-        return call(node, Methods.KVS_GET, new KeyRequest("", Bytes.of("kept"), TestServer.DEFAULT));
+        return call(node, KvMethods.GET, new KeyRequest("", Bytes.of("kept"), TestServer.DEFAULT));
     }
 }

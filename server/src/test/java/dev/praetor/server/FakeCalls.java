@@ -34,9 +34,9 @@ final class FakeCalls implements CallClient {
         if (handler.isEmpty()) {
             return Reply.failed(new CallFailedException("dial tcp: connection refused", false, null));
         }
-        Reply<byte[]> answer = handler.get().call(method, body, ORIGIN);
-        PendingReply<byte[]> carried = new PendingReply<>(answer::cancel);
-        answer.whenDone(outcome -> carried.complete(overTheWire(outcome)));
+        Reply<byte[]> response = handler.get().call(method, body, ORIGIN);
+        PendingReply<byte[]> carried = new PendingReply<>(response::cancel);
+        response.whenDone(outcome -> carried.complete(overTheWire(outcome)));
         return carried;
     }
 

@@ -10,8 +10,10 @@ import dev.praetor.gossip.PoolHub;
 import dev.praetor.gossip.UserEvent;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.coordinate.Coordinates;
-import dev.praetor.server.members.PraetorMark;
+import dev.praetor.server.cluster.Pools;
+import dev.praetor.server.members.PraetorTag;
 import dev.praetor.server.members.ServerTags;
+import dev.praetor.server.settings.ServerSettings;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -32,7 +34,7 @@ public final class FakeGossip {
 
     /** Joins a server and returns its view of the pools. */
     Pools join(ServerSettings settings) {
-        Pools alone = ServerTags.alone(settings);
+        Pools alone = ServerTags.standalone(settings);
         Member self = alone.lan().self();
         PoolHub hub = new PoolHub();
         hubs.add(hub);
@@ -55,7 +57,7 @@ public final class FakeGossip {
     public static Member server(String name, String id, int port, Map<String, String> extraTags) {
         Map<String, String> tags = new ServerTags("dc1", id, port, 0, 0, 0, false, 0, false, false).lan();
         tags.putAll(extraTags);
-        tags = PraetorMark.on(tags);
+        tags = PraetorTag.addTo(tags);
         return ServerTags.member(name, new InetSocketAddress("127.0.0.1", 8301), tags);
     }
 

@@ -5,18 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntryCodec;
 import dev.praetor.model.kv.IndexedDirEntries;
+import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.operator.RaftServer;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.request.DatacentersRequest;
-import dev.praetor.model.request.KVSRequest;
 import dev.praetor.model.request.KeyRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.model.request.SessionRequest;
 import dev.praetor.model.request.SessionSpecificRequest;
 import dev.praetor.model.session.SessionBuilder;
-import dev.praetor.server.route.Methods;
+import dev.praetor.model.session.SessionRequest;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.OperatorMethods;
+import dev.praetor.protocol.SessionMethods;
+import dev.praetor.protocol.StatusMethods;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -43,8 +47,8 @@ class LeadershipTest {
 
     @Test
     void holdsThenRejectsCallsWithoutLeader() {
-        TestServer.Call<IndexedDirEntries> read = first.start(Methods.KVS_GET, key(TestServer.DEFAULT));
-        TestServer.Call<IndexedDirEntries> stale = first.start(Methods.KVS_GET, key(STALE));
+        TestServer.Call<IndexedDirEntries> read = first.start(KvMethods.GET, key(TestServer.DEFAULT));
+        TestServer.Call<IndexedDirEntries> stale = first.start(KvMethods.GET, key(STALE));
         cluster.timers.advance(Duration.ofSeconds(7).minusMillis(1));
         assertThat(read.isDone()).isFalse();
         assertThat(stale.isDone()).isFalse();
@@ -55,21 +59,21 @@ class LeadershipTest {
 
     @Test
     void servesStatusAndDatacentersWithoutLeader() {
-        assertThat(first.call(Methods.STATUS_LEADER, ANY)).isEmpty();
-        assertThat(first.call(Methods.STATUS_PEERS, ANY)).hasSize(3);
-        assertThat(first.call(Methods.CATALOG_LIST_DATACENTERS, new DatacentersRequest(TestServer.DEFAULT)))
+        assertThat(first.call(StatusMethods.LEADER, ANY)).isEmpty();
+        assertThat(first.call(StatusMethods.PEERS, ANY)).hasSize(3);
+        assertThat(first.call(CatalogMethods.LIST_DATACENTERS, new DatacentersRequest(TestServer.DEFAULT)))
                 .containsExactly("dc1");
     }
 
     @Test
     void rejectsUnknownDatacenterImmediately() {
         KeyRequest elsewhere = new KeyRequest("mars", Bytes.of("k"), TestServer.DEFAULT);
-        assertThat(first.refusal(Methods.KVS_GET, elsewhere)).isEqualTo("No path to datacenter");
+        assertThat(first.rejection(KvMethods.GET, elsewhere)).isEqualTo("No path to datacenter");
     }
 
     @Test
     void electionReleasesHeldCalls() {
-        TestServer.Call<IndexedDirEntries> read = first.start(Methods.KVS_GET, key(TestServer.DEFAULT));
+        TestServer.Call<IndexedDirEntries> read = first.start(KvMethods.GET, key(TestServer.DEFAULT));
         cluster.start(1);
         cluster.timers.advance(TestCluster.ELECTION);
         assertThat(read.value().meta().knownLeader()).isTrue();
@@ -80,7 +84,7 @@ class LeadershipTest {
         TestServer second = cluster.start(1);
         cluster.timers.advance(TestCluster.ELECTION);
         first.put("k", "v");
-        IndexedDirEntries read = second.call(Methods.KVS_GET, key(STALE));
+        IndexedDirEntries read = second.call(KvMethods.GET, key(STALE));
         assertThat(read.entries()).hasSize(1);
         assertThat(read.meta().knownLeader()).isTrue();
     }
@@ -90,12 +94,12 @@ class LeadershipTest {
         TestServer second = cluster.start(1);
         cluster.timers.advance(TestCluster.ELECTION);
         second.put("k", "v");
-        IndexedDirEntries read = second.call(Methods.KVS_GET, key(TestServer.DEFAULT));
+        IndexedDirEntries read = second.call(KvMethods.GET, key(TestServer.DEFAULT));
         assertThat(read.entries()).hasSize(1);
         assertThat(read.meta().knownLeader()).isTrue();
         assertThat(read.meta().index()).isEqualTo(first.get("k").meta().index());
-        assertThat(second.refusal(
-                        Methods.KVS_APPLY, new KVSRequest("", "set", DirEntryCodec.ZERO, TestServer.NO_TOKEN)))
+        assertThat(second.rejection(
+                        KvMethods.APPLY, new KVSRequest("", "set", DirEntryCodec.ZERO, TestServer.NO_TOKEN)))
                 .isEqualTo("rpc error making call: Must provide key");
     }
 
@@ -112,7 +116,7 @@ class LeadershipTest {
         TestServer.Call<IndexedDirEntries> given =
                 second.watch("k", first.get("k").meta().index());
         given.cancel();
-        assertThat(first.node.watches().figures().waiters())
+        assertThat(first.node.watches().metrics().waiters())
                 .as("a cancelled call leaves no waiter on the leader")
                 .isZero();
     }
@@ -139,7 +143,7 @@ class LeadershipTest {
         long index = first.get("k").meta().index();
         TestServer.Call<IndexedDirEntries> read = first.watch("k", index);
         TestServer.Call<IndexedDirEntries> stale = first.start(
-                Methods.KVS_GET,
+                KvMethods.GET,
                 key(QueryOptionsBuilder.from(TestServer.blocking(index))
                         .allowStale(true)
                         .build()));
@@ -155,7 +159,7 @@ class LeadershipTest {
         cluster.start(2);
         cluster.timers.advance(TestCluster.ELECTION);
         String id = first.call(
-                Methods.SESSION_APPLY,
+                SessionMethods.APPLY,
                 new SessionRequest(
                         "",
                         "create",
@@ -170,9 +174,9 @@ class LeadershipTest {
         cluster.timers.advance(TestCluster.ELECTION.multipliedBy(2));
         cluster.timers.advance(Duration.ofSeconds(15));
         SessionSpecificRequest request = new SessionSpecificRequest("", id, "", TestServer.DEFAULT);
-        assertThat(second.call(Methods.SESSION_GET, request).sessions()).hasSize(1);
+        assertThat(second.call(SessionMethods.GET, request).sessions()).hasSize(1);
         cluster.timers.advance(Duration.ofSeconds(5));
-        assertThat(second.call(Methods.SESSION_GET, request).sessions()).isNull();
+        assertThat(second.call(SessionMethods.GET, request).sessions()).isNull();
     }
 
     @Test
@@ -180,12 +184,12 @@ class LeadershipTest {
         cluster.start(1);
         cluster.timers.advance(TestCluster.ELECTION);
         List<RaftServer> servers =
-                first.call(Methods.OPERATOR_RAFT_GET_CONFIGURATION, ANY).servers();
+                first.call(OperatorMethods.RAFT_GET_CONFIGURATION, ANY).servers();
         assertThat(servers).hasSize(3);
         assertThat(servers.getFirst().node()).isEqualTo(TestServer.NODE);
         assertThat(servers.getFirst().leader()).isTrue();
         assertThat(servers.getFirst().protocolVersion()).isEqualTo("3");
         assertThat(servers.getLast().node()).isEqualTo("(unknown)");
-        assertThat(first.call(Methods.STATUS_LEADER, ANY)).isEqualTo("127.0.0.1:8300");
+        assertThat(first.call(StatusMethods.LEADER, ANY)).isEqualTo("127.0.0.1:8300");
     }
 }

@@ -7,8 +7,8 @@ import dev.praetor.base.Bytes;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.model.request.KeyRequest;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.KvMethods;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -29,7 +29,7 @@ class ServerShutdownTest {
 
     @Test
     void closeCompletesBlockingQueries() {
-        close(node -> await().until(() -> node.watches().figures().waiters() == READS));
+        close(node -> await().until(() -> node.watches().metrics().waiters() == READS));
     }
 
     @Test
@@ -51,7 +51,7 @@ class ServerShutdownTest {
                                     .minQueryIndex(1_000_000)
                                     .maxQueryTime(Duration.ofMinutes(5))
                                     .build());
-                    node.router().call(Methods.KVS_GET, request, Caller.SELF).whenDone(_ -> answered.incrementAndGet());
+                    node.router().call(KvMethods.GET, request, Caller.SELF).whenDone(_ -> answered.incrementAndGet());
                 }
                 beforeClose.accept(node);
             }

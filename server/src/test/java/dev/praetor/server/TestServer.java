@@ -9,19 +9,23 @@ import dev.praetor.consensus.local.LocalConsensus;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
+import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.operator.AutopilotConfig;
-import dev.praetor.model.request.KVSRequest;
 import dev.praetor.model.request.KeyRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.leader.LeaderObserver;
-import dev.praetor.server.replication.PrimarySettings;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.server.module.LogObserver;
+import dev.praetor.server.module.ServerTools;
+import dev.praetor.server.settings.PrimarySettings;
+import dev.praetor.server.settings.ServerSettings;
+import dev.praetor.server.settings.ServerTimings;
 import dev.praetor.server.watch.WatchSettings;
 import dev.praetor.state.kv.KeyTables;
 import java.time.Duration;
@@ -104,7 +108,7 @@ public final class TestServer implements AutoCloseable {
     private static ServerSettings settings(String id, AclSettings acl) {
         return new ServerSettings(
                 DATACENTER,
-                PrimarySettings.here(DATACENTER),
+                PrimarySettings.forPrimary(DATACENTER),
                 id.equals(ID) ? NODE : "server-" + id,
                 id,
                 "127.0.0.1",
@@ -143,7 +147,7 @@ public final class TestServer implements AutoCloseable {
             reply.cancel();
         }
 
-        public RpcResponse<R> answer() {
+        public RpcResponse<R> response() {
             return switch (outcomes.getFirst()) {
                 case Outcome.Success<RpcResponse<R>> success -> success.value();
                 case Outcome.Failure<RpcResponse<R>> failure -> throw new AssertionError(failure.cause());
@@ -151,7 +155,7 @@ public final class TestServer implements AutoCloseable {
         }
 
         public R value() {
-            return answer().value();
+            return response().value();
         }
 
         public boolean failed() {
@@ -179,7 +183,7 @@ public final class TestServer implements AutoCloseable {
 
     /** Returns the index of a KV list query. */
     public long listIndex(String prefix) {
-        return call(Methods.KVS_LIST, new KeyRequest("", Bytes.of(prefix), DEFAULT))
+        return call(KvMethods.LIST, new KeyRequest("", Bytes.of(prefix), DEFAULT))
                 .meta()
                 .index();
     }
@@ -190,7 +194,7 @@ public final class TestServer implements AutoCloseable {
     }
 
     /** Returns the error message of a rejected RPC. */
-    public <Q, R> String refusal(Method<Q, R> method, Q request) {
+    public <Q, R> String rejection(Method<Q, R> method, Q request) {
         return start(method, request).error();
     }
 
@@ -204,7 +208,7 @@ public final class TestServer implements AutoCloseable {
                 .value(Bytes.of(value))
                 .session(session)
                 .build();
-        return start(Methods.KVS_APPLY, new KVSRequest("", operation, entry, NO_TOKEN));
+        return start(KvMethods.APPLY, new KVSRequest("", operation, entry, NO_TOKEN));
     }
 
     public void put(String key, String value) {
@@ -212,12 +216,12 @@ public final class TestServer implements AutoCloseable {
     }
 
     public IndexedDirEntries get(String key) {
-        return call(Methods.KVS_GET, new KeyRequest("", Bytes.of(key), DEFAULT));
+        return call(KvMethods.GET, new KeyRequest("", Bytes.of(key), DEFAULT));
     }
 
     /** Starts a blocking query on a key. */
     public Call<IndexedDirEntries> watch(String key, long index) {
-        return start(Methods.KVS_GET, new KeyRequest("", Bytes.of(key), blocking(index)));
+        return start(KvMethods.GET, new KeyRequest("", Bytes.of(key), blocking(index)));
     }
 
     public static QueryOptions blocking(long index) {

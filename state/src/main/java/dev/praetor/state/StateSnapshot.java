@@ -1,7 +1,6 @@
 package dev.praetor.state;
 
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.state.snapshot.Staging;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
 import dev.praetor.state.table.TableVersion;

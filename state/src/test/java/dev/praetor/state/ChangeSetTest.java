@@ -3,6 +3,7 @@ package dev.praetor.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.state.command.Command;
+import dev.praetor.state.machine.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -6,6 +6,7 @@ import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.snapshot.InternalSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -5,26 +5,27 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.kv.DirEntry;
+import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.request.DeregisterRequestBuilder;
-import dev.praetor.model.request.KVSRequest;
 import dev.praetor.model.request.RaftIndex;
-import dev.praetor.model.request.RegisterRequest;
-import dev.praetor.model.request.RegisterRequestBuilder;
-import dev.praetor.model.request.SessionRequest;
 import dev.praetor.model.request.TombstoneRequest;
-import dev.praetor.model.request.TxnRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.session.Session;
 import dev.praetor.model.session.SessionBuilder;
+import dev.praetor.model.session.SessionRequest;
 import dev.praetor.model.txn.TxnOp;
+import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
-import dev.praetor.state.command.MessageType;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.kv.GetKey;
+import dev.praetor.state.machine.StateMachine;
+import dev.praetor.state.modules.MessageType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -61,7 +62,7 @@ public final class Machine {
         return machine.snapshot();
     }
 
-    public <T> T ask(Query<T> query) {
+    public <T> T call(Query<T> query) {
         return query.run(snapshot()).value();
     }
 
@@ -84,7 +85,7 @@ public final class Machine {
     }
 
     public DirEntry row(String key) {
-        DirEntry entry = ask(new GetKey(Bytes.of(key)));
+        DirEntry entry = call(new GetKey(Bytes.of(key)));
         if (entry == null) {
             throw new AssertionError("no key " + key);
         }

@@ -3,9 +3,10 @@ package dev.praetor.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
 import dev.praetor.state.interest.InterestIndex;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.machine.StateMachine;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.Interest;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,12 +30,12 @@ class QueryIndexTest {
         List<Query<?>> queries = AllQueries.list();
         InterestIndex<Query<?>> interests = new InterestIndex<>();
         Map<Query<?>, Interest> registered = new HashMap<>();
-        List<Indexed<?>> answers = new ArrayList<>();
+        List<Indexed<?>> responses = new ArrayList<>();
         for (Query<?> query : queries) {
             Interest interest = interestOn(machine.snapshot(), query);
             interests.add(interest, query);
             registered.put(query, interest);
-            answers.add(query.run(machine.snapshot()));
+            responses.add(query.run(machine.snapshot()));
         }
         int changed = 0;
         for (long index = 1; index <= 1_200; index++) {
@@ -44,7 +45,7 @@ class QueryIndexTest {
             StateSnapshot snapshot = machine.snapshot();
             for (int position = 0; position < queries.size(); position++) {
                 Query<?> query = queries.get(position);
-                Indexed<?> before = answers.get(position);
+                Indexed<?> before = responses.get(position);
                 Indexed<?> after = query.run(snapshot);
                 String what = "seed " + seed + " index " + index + " " + command + " " + query;
                 assertThat(after.index()).as(what).isBetween(before.index(), index);
@@ -61,7 +62,7 @@ class QueryIndexTest {
                         && after.index() != query.sharedIndex(snapshot)) {
                     assertThat(command.type()).as(what).isEqualTo(MessageType.TOMBSTONE);
                 }
-                answers.set(position, after);
+                responses.set(position, after);
             }
             for (Query<?> query : touched) {
                 Interest next = interestOn(snapshot, query);

@@ -3,6 +3,7 @@ package dev.praetor.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.machine.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,17 +29,17 @@ class RestoreTest {
         machine.replace(before + 1, content);
         assertThat(machine.snapshot().index()).isGreaterThan(Math.max(before, restored));
         for (int position = 0; position < queries.size(); position++) {
-            Indexed<?> answer = queries.get(position).run(machine.snapshot());
-            assertThat(answer.index())
+            Indexed<?> response = queries.get(position).run(machine.snapshot());
+            assertThat(response.index())
                     .isGreaterThan(indexes.get(position))
                     .isLessThanOrEqualTo(machine.snapshot().index());
             Object expected = queries.get(position).run(content).value();
             if (expected == null) {
-                assertThat((Object) answer.value()).isNull();
+                assertThat((Object) response.value()).isNull();
             } else {
-                assertThat((Object) answer.value()).isEqualTo(expected);
+                assertThat((Object) response.value()).isEqualTo(expected);
             }
-            indexes.set(position, answer.index());
+            indexes.set(position, response.index());
         }
         for (long raftIndex = before + 2L; raftIndex < before + 200; raftIndex++) {
             machine.apply(raftIndex, commands.next(raftIndex));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.state.interest.InterestIndex;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.table.Scope;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ public interface LocalPermissions {
     LocalPermissions OFF = token -> Reply.of(Permissions.UNLIMITED);
 
     /**
-     * Resolves a token's current permissions. Fails with {@link dev.praetor.server.route.RpcException} if the token
+     * Resolves a token's current permissions. Fails with {@link dev.praetor.protocol.RpcException} if the token
      * does not exist.
      *
      * @param token the secret, or empty for the anonymous token

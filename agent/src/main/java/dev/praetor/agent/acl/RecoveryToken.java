@@ -29,12 +29,12 @@ public final class RecoveryToken {
 
     private synchronized Permissions own() {
         if (own == null) {
-            own = rights(nodeName);
+            own = permissions(nodeName);
         }
         return own;
     }
 
-    private static Permissions rights(String nodeName) {
+    private static Permissions permissions(String nodeName) {
         JsonWriter rules = new JsonWriter();
         rules.any(Map.of(
                 "agent", Map.of(nodeName, Map.of("policy", "write")),
@@ -48,7 +48,7 @@ public final class RecoveryToken {
     }
 
     /** Returns the recovery permissions if the secret is the recovery token, otherwise {@code null}. */
-    public @Nullable Permissions rightsOf(String secret) {
+    public @Nullable Permissions permissionsOf(String secret) {
         return tokens.isRecovery(secret) ? own() : null;
     }
 }

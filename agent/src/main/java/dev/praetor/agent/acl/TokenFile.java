@@ -25,7 +25,7 @@ record TokenFile(Path path) {
     /** Reads the persisted tokens. If the file is unreadable, logs a warning and returns none. */
     Map<AgentToken, String> read() {
         try {
-            return JsonReader.decode(Files.readAllBytes(path), KeptTokensCodec.INSTANCE, JsonMode.LENIENT)
+            return JsonReader.decode(Files.readAllBytes(path), PersistedTokensCodec.INSTANCE, JsonMode.LENIENT)
                     .tokens();
         } catch (NoSuchFileException none) {
             return Map.of();
@@ -39,6 +39,6 @@ record TokenFile(Path path) {
 
     /** Replaces the persisted tokens. */
     void write(Map<AgentToken, String> tokens) throws IOException {
-        PrivateFiles.write(path, JsonWriter.encode(KeptTokens.of(tokens), KeptTokensCodec.INSTANCE));
+        PrivateFiles.write(path, JsonWriter.encode(PersistedTokens.of(tokens), PersistedTokensCodec.INSTANCE));
     }
 }

@@ -8,7 +8,7 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.model.filter.FilterSize;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.server.route.Router;
+import dev.praetor.protocol.Router;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -54,7 +54,7 @@ public final class AgentCache implements AutoCloseable {
     /** The approximate ratio of a message's memory use (objects and cached encodings) to its msgpack size. */
     private static final int COPIES = 3;
 
-    private static final Duration SHORTEST_SWEEP = Duration.ofSeconds(1);
+    private static final Duration MIN_SWEEP_INTERVAL = Duration.ofSeconds(1);
 
     private final Router router;
     private final Clock clock;
@@ -71,7 +71,7 @@ public final class AgentCache implements AutoCloseable {
     private long bytes;
     private boolean closed;
 
-    private record Key(String method, @Nullable Object request, String token, Object variety) {
+    private record Key(String method, @Nullable Object request, String token, Object variant) {
         @Override
         public String toString() {
             return "Key[" + method + "]";
@@ -93,7 +93,7 @@ public final class AgentCache implements AutoCloseable {
         private boolean present;
 
         private Slot(Key key, CacheSource<?, R> source, long requestBytes) {
-            CacheRequest.Kind kind = source.question().kind();
+            CacheRequest.Kind kind = source.request().kind();
             this.key = key;
             this.entry = kind == CacheRequest.Kind.REFRESHED
                     ? new RefreshedEntry<>(source, clock, timers, random, this)
@@ -148,18 +148,18 @@ public final class AgentCache implements AutoCloseable {
     /**
      * Creates an empty cache.
      *
-     * @param rights resolves the tokens of readers
+     * @param permissions resolves the tokens of readers
      */
     public AgentCache(
             Router router,
-            LocalPermissions rights,
+            LocalPermissions permissions,
             Clock clock,
             Timers timers,
             RandomGenerator random,
             Limits limits,
             CacheObserver observer) {
         this.router = router;
-        this.rights = rights;
+        this.rights = permissions;
         this.clock = clock;
         this.timers = timers;
         this.random = random;
@@ -172,13 +172,13 @@ public final class AgentCache implements AutoCloseable {
      * Reads through the cache. The filter always applies; blocking query options apply to refreshed entries, and
      * {@code Cache-Control} options to simple entries. If nothing is cached, an RPC failure is passed to the caller.
      */
-    public <Q, R> Reply<Cached<R>> read(CacheRequest<Q, R> question, QueryOptions options) {
+    public <Q, R> Reply<Cached<R>> read(CacheRequest<Q, R> request, QueryOptions options) {
         // A public entry outlives its first reader, and must not keep that reader's token.
-        String token = question.kind() == CacheRequest.Kind.PUBLIC ? "" : options.token();
-        CacheSource<Q, R> source = new CacheSource<>(router, question, token, options.filter());
+        String token = request.kind() == CacheRequest.Kind.PUBLIC ? "" : options.token();
+        CacheSource<Q, R> source = new CacheSource<>(router, request, token, options.filter());
         QueryOptions lasting =
                 new QueryOptionsBuilder().filter(options.filter()).build();
-        Key key = new Key(question.method().name(), question.request().apply(lasting), token, question.variety());
+        Key key = new Key(request.method().name(), request.request().apply(lasting), token, request.variant());
         List<Entry<?>> evicted = new ArrayList<>(0);
         Slot<R> slot = find(key, source, evicted);
         evicted.forEach(Entry::evict);
@@ -186,17 +186,17 @@ public final class AgentCache implements AutoCloseable {
             return source.unshared(options);
         }
         if (slot.permissions == null) {
-            return read(slot, question, options);
+            return read(slot, request, options);
         }
         // A rejected token goes to the servers, so that it gets the same error as without the cache.
         return slot.permissions
                 .run(slot::drop)
-                .then(allowed -> allowed ? read(slot, question, options) : source.unshared(options));
+                .then(allowed -> allowed ? read(slot, request, options) : source.unshared(options));
     }
 
-    private <R> Reply<Cached<R>> read(Slot<R> slot, CacheRequest<?, R> question, QueryOptions options) {
+    private <R> Reply<Cached<R>> read(Slot<R> slot, CacheRequest<?, R> request, QueryOptions options) {
         return slot.entry.read(options).map(cached -> {
-            observer.read(question.method().name(), cached.hit());
+            observer.read(request.method().name(), cached.hit());
             return cached;
         });
     }
@@ -267,7 +267,8 @@ public final class AgentCache implements AutoCloseable {
                 Slot<?> slot = oldestFirst.next().getValue();
                 Duration left = Freshness.UNUSED.minusNanos(now - slot.usedNanos);
                 if (left.isPositive()) {
-                    sweep = timers.schedule(left.compareTo(SHORTEST_SWEEP) < 0 ? SHORTEST_SWEEP : left, this::sweep);
+                    sweep = timers.schedule(
+                            left.compareTo(MIN_SWEEP_INTERVAL) < 0 ? MIN_SWEEP_INTERVAL : left, this::sweep);
                     break;
                 }
                 oldestFirst.remove();

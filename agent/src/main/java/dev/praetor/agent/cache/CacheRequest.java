@@ -1,7 +1,7 @@
 package dev.praetor.agent.cache;
 
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Method;
+import dev.praetor.protocol.Method;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -10,10 +10,10 @@ import java.util.function.ToLongFunction;
  *
  * @param request builds the RPC request from the query options
  * @param index extracts the index from a response; used only for {@link Kind#REFRESHED}
- * @param variety an extra cache key component that separates otherwise equal requests; must implement {@code equals}
+ * @param variant an extra cache key component that separates otherwise equal requests; must implement {@code equals}
  */
 public record CacheRequest<Q, R>(
-        Method<Q, R> method, Function<QueryOptions, Q> request, ToLongFunction<R> index, Kind kind, Object variety) {
+        Method<Q, R> method, Function<QueryOptions, Q> request, ToLongFunction<R> index, Kind kind, Object variant) {
 
     /** How an entry is kept fresh (semantics.md, end of section 1). */
     public enum Kind {
@@ -27,8 +27,8 @@ public record CacheRequest<Q, R>(
 
     /** A read that is kept fresh in the background. */
     public static <Q, R> CacheRequest<Q, R> refreshed(
-            Method<Q, R> method, Function<QueryOptions, Q> request, ToLongFunction<R> index, Object variety) {
-        return new CacheRequest<>(method, request, index, Kind.REFRESHED, variety);
+            Method<Q, R> method, Function<QueryOptions, Q> request, ToLongFunction<R> index, Object variant) {
+        return new CacheRequest<>(method, request, index, Kind.REFRESHED, variant);
     }
 
     /** A read that needs no permissions. Its response is kept until a reader finds it too old. */

@@ -4,9 +4,9 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.wire.MsgpackWriter;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 
 /**
@@ -14,7 +14,7 @@ import java.time.Duration;
  *
  * @param filter the request's filter expression
  */
-record CacheSource<Q, R>(Router router, CacheRequest<Q, R> question, String token, String filter) {
+record CacheSource<Q, R>(Router router, CacheRequest<Q, R> request, String token, String filter) {
 
     /** Fetches the current state. Stale reads are allowed, because cached responses can be stale anyway. */
     Reply<RpcResponse<R>> now() {
@@ -49,7 +49,7 @@ record CacheSource<Q, R>(Router router, CacheRequest<Q, R> question, String toke
     }
 
     private Reply<RpcResponse<R>> send(QueryOptions options) {
-        return router.call(question.method(), question.request().apply(options), Caller.SELF);
+        return router.call(request.method(), request.request().apply(options), Caller.SELF);
     }
 
     /** The size of the request's msgpack, which includes the token and the filter, in bytes. */
@@ -57,22 +57,22 @@ record CacheSource<Q, R>(Router router, CacheRequest<Q, R> question, String toke
         QueryOptions options =
                 new QueryOptionsBuilder().token(token).filter(filter).build();
         return MsgpackWriter.sizeOf(
-                question.request().apply(options), question.method().requestCodec());
+                request.request().apply(options), request.method().requestCodec());
     }
 
     /** The size of a response's msgpack, in bytes. */
-    long sizeOf(RpcResponse<R> answer) {
-        return MsgpackWriter.sizeOf(answer.value(), question.method().replyCodec());
+    long sizeOf(RpcResponse<R> response) {
+        return MsgpackWriter.sizeOf(response.value(), request.method().replyCodec());
     }
 
-    long indexOf(RpcResponse<R> answer) {
-        long index = question.index().applyAsLong(answer.value());
+    long indexOf(RpcResponse<R> response) {
+        long index = request.index().applyAsLong(response.value());
         return index == 0 ? 1 : index;
     }
 
     /** Omits the token and responses. */
     @Override
     public String toString() {
-        return "Source[" + question.method().name() + "]";
+        return "Source[" + request.method().name() + "]";
     }
 }

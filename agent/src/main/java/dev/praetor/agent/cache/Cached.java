@@ -1,6 +1,6 @@
 package dev.praetor.agent.cache;
 
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.RpcResponse;
 
 /**
  * A response returned by the cache.
@@ -9,9 +9,9 @@ import dev.praetor.server.route.RpcResponse;
  * @param ageSeconds whole seconds since the response was last known to be current; 0 while a background query keeps it
  *     fresh
  */
-public record Cached<R>(RpcResponse<R> answer, boolean hit, long ageSeconds) {
+public record Cached<R>(RpcResponse<R> response, boolean hit, long ageSeconds) {
 
-    static <R> Cached<R> missed(RpcResponse<R> answer) {
-        return new Cached<>(answer, false, 0);
+    static <R> Cached<R> missed(RpcResponse<R> response) {
+        return new Cached<>(response, false, 0);
     }
 }

@@ -22,7 +22,7 @@ final class Freshness {
     /**
      * Whether a response of this age can be served without revalidation. Without {@code max-age}, any age is accepted.
      */
-    static boolean isYoung(QueryOptions options, Duration age) {
+    static boolean isFresh(QueryOptions options, Duration age) {
         return !options.mustRevalidate() && (options.maxAge().isZero() || age.compareTo(options.maxAge()) <= 0);
     }
 
@@ -34,13 +34,13 @@ final class Freshness {
     }
 
     /** Returns how long a blocking reader waits for a newer response. */
-    static Duration patience(QueryOptions options) {
-        Duration asked = options.maxQueryTime();
-        return asked.isPositive() && asked.compareTo(BACKGROUND_WAIT) < 0 ? asked : BACKGROUND_WAIT;
+    static Duration timeout(QueryOptions options) {
+        Duration requested = options.maxQueryTime();
+        return requested.isPositive() && requested.compareTo(BACKGROUND_WAIT) < 0 ? requested : BACKGROUND_WAIT;
     }
 
     /** Whether an error means that the token lacks read permission, so its cached response must be discarded. */
-    static boolean endsRights(Throwable cause) {
+    static boolean revokesAccess(Throwable cause) {
         String message = String.valueOf(cause.getMessage());
         return message.contains("Permission denied") || message.contains("ACL not found");
     }

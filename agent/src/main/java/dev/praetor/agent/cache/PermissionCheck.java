@@ -58,14 +58,14 @@ final class PermissionCheck {
         AtomicBoolean resolved = new AtomicBoolean();
         resolve().whenDone(outcome -> {
             resolved.set(true);
-            if (outcome instanceof Outcome.Failure<Permissions>(Throwable cause) && Freshness.endsRights(cause)) {
+            if (outcome instanceof Outcome.Failure<Permissions>(Throwable cause) && Freshness.revokesAccess(cause)) {
                 rejected.run();
                 verdict.succeed(false);
                 return;
             }
-            Authorizer now = outcome instanceof Outcome.Success<Permissions>(Permissions rights)
-                            && !RemoteTokenResolver.isFallback(rights)
-                    ? rights.authorizer()
+            Authorizer now = outcome instanceof Outcome.Success<Permissions>(Permissions permissions)
+                            && !RemoteTokenResolver.isFallback(permissions)
+                    ? permissions.authorizer()
                     : null;
             if (isChange(now)) {
                 changed.run();

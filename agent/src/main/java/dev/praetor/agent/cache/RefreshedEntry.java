@@ -5,8 +5,8 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,8 +57,8 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
                 random);
 
         @Override
-        public void answered(RpcResponse<R> answer) {
-            RefreshedEntry.this.answered(this, answer);
+        public void responded(RpcResponse<R> response) {
+            RefreshedEntry.this.responded(this, response);
         }
 
         @Override
@@ -85,7 +85,7 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
                     refresh = first;
                 }
                 if (waiter.minimum != 0) {
-                    waiter.deadline = timers.schedule(Freshness.patience(options), () -> timeOut(waiter));
+                    waiter.deadline = timers.schedule(Freshness.timeout(options), () -> timeOut(waiter));
                 }
             }
         }
@@ -132,14 +132,14 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
         }
     }
 
-    private void answered(Refresh from, RpcResponse<R> answer) {
+    private void responded(Refresh from, RpcResponse<R> response) {
         List<Waiter<R>> served = new ArrayList<>();
         synchronized (this) {
             if (!from.equals(refresh)) {
                 return;
             }
-            latest = answer;
-            index = source.indexOf(answer);
+            latest = response;
+            index = source.indexOf(response);
             firstFailureNanos = null;
             for (Waiter<R> waiter : waiters) {
                 if (Freshness.isAfter(index, waiter.minimum)) {
@@ -149,8 +149,8 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
             }
             waiters.removeAll(served);
         }
-        served.forEach(waiter -> waiter.reply.succeed(Cached.missed(answer)));
-        owner.resized(source.sizeOf(answer));
+        served.forEach(waiter -> waiter.reply.succeed(Cached.missed(response)));
+        owner.resized(source.sizeOf(response));
     }
 
     private void failed(Refresh from, Throwable cause) {
@@ -160,7 +160,7 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
             if (!from.equals(refresh)) {
                 return;
             }
-            discard = latest == null || Freshness.endsRights(cause);
+            discard = latest == null || Freshness.revokesAccess(cause);
             waiting = takeWaiters();
             if (firstFailureNanos == null) {
                 firstFailureNanos = clock.nanoTime();

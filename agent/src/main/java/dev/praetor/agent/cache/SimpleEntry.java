@@ -3,7 +3,7 @@ package dev.praetor.agent.cache;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -22,14 +22,14 @@ final class SimpleEntry<Q, R> implements Entry<R> {
     /** Counts invalidations, so that a response fetched under older permissions is not stored. */
     private volatile int generation;
 
-    private record Stored<R>(RpcResponse<R> answer, long nanos) {
+    private record Stored<R>(RpcResponse<R> response, long nanos) {
 
         Duration age(long now) {
             return Duration.ofNanos(now - nanos);
         }
 
         Cached<R> hit(long now) {
-            return new Cached<>(answer, true, age(now).toSeconds());
+            return new Cached<>(response, true, age(now).toSeconds());
         }
     }
 
@@ -44,26 +44,26 @@ final class SimpleEntry<Q, R> implements Entry<R> {
         int started = generation;
         Stored<R> before = stored;
         long now = clock.nanoTime();
-        if (before != null && Freshness.isYoung(options, before.age(now))) {
+        if (before != null && Freshness.isFresh(options, before.age(now))) {
             return Reply.of(before.hit(now));
         }
         boolean allowsStale = before != null && Freshness.isBetterThanNothing(options, before.age(now));
-        return source.now().map(answer -> store(answer, started)).otherwise(cause -> failed(cause, allowsStale));
+        return source.now().map(response -> store(response, started)).otherwise(cause -> failed(cause, allowsStale));
     }
 
-    private Cached<R> store(RpcResponse<R> answer, int started) {
+    private Cached<R> store(RpcResponse<R> response, int started) {
         synchronized (this) {
             if (started != generation) {
-                return Cached.missed(answer);
+                return Cached.missed(response);
             }
-            stored = new Stored<>(answer, clock.nanoTime());
+            stored = new Stored<>(response, clock.nanoTime());
         }
-        owner.resized(source.sizeOf(answer));
-        return Cached.missed(answer);
+        owner.resized(source.sizeOf(response));
+        return Cached.missed(response);
     }
 
     private Reply<Cached<R>> failed(Throwable cause, boolean allowsStale) {
-        if (Freshness.endsRights(cause)) {
+        if (Freshness.revokesAccess(cause)) {
             invalidate();
         }
         Stored<R> stale = stored;

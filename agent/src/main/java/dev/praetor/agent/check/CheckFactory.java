@@ -13,7 +13,7 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
-import dev.praetor.server.route.Router;
+import dev.praetor.protocol.Router;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +82,7 @@ public final class CheckFactory {
     /** Returns the runner for a check, or {@code null} if its type has none. */
     @Nullable
     RunningCheck create(LocalCheck check, @Nullable CheckState resumed) {
-        warnOfShortTimes(check);
+        warnAboutShortDurations(check);
         Probe probe = check.type().probe();
         int maximum = settings.outputMaximum(probe);
         CheckLog checkLog = new CheckLog(check.id());
@@ -102,7 +102,7 @@ public final class CheckFactory {
     }
 
     /** Returns a placeholder for a check that is not allowed to run. */
-    RunningCheck refused(LocalCheck check, String reason) {
+    RunningCheck rejected(LocalCheck check, String reason) {
         return new DisallowedCheck(check, reason, results);
     }
 
@@ -126,7 +126,7 @@ public final class CheckFactory {
         }
     }
 
-    private void warnOfShortTimes(LocalCheck check) {
+    private void warnAboutShortDurations(LocalCheck check) {
         Probe probe = check.type().probe();
         if (CheckKind.running(probe).isProbe() && probe.interval().compareTo(MINIMUM_INTERVAL) < 0) {
             warn(check, "check has interval below minimum", MINIMUM_INTERVAL);

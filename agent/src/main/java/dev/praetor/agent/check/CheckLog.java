@@ -13,7 +13,7 @@ record CheckLog(String checkId) {
      * @param message Consul's log message
      * @param key the field name for the value, such as {@code error}
      */
-    void say(Level level, String message, String key, Object value) {
+    void write(Level level, String message, String key, Object value) {
         log.atLevel(level).addKeyValue("check", checkId).addKeyValue(key, value).log(message);
     }
 }

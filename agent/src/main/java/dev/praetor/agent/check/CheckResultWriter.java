@@ -55,7 +55,7 @@ final class CheckResultWriter {
      * Records why a check is not running. This does not start the deregistration timeout, because the service's health
      * is unknown.
      */
-    void refuse(LocalCheck origin, String reason) {
+    void reject(LocalCheck origin, String reason) {
         log.atWarn()
                 .addKeyValue("check", origin.id())
                 .addKeyValue("reason", reason)

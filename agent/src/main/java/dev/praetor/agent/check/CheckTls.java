@@ -2,7 +2,7 @@ package dev.praetor.agent.check;
 
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.ServerTrust;
-import dev.praetor.base.tls.SystemAuthorities;
+import dev.praetor.base.tls.SystemCas;
 import dev.praetor.base.tls.TlsContexts;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.base.tls.TrustAll;
@@ -75,7 +75,7 @@ public final class CheckTls {
     private synchronized ServerTrust verifying() throws TlsException {
         if (verifying == null) {
             verifying = ServerTrust.of(
-                    trusted.isEmpty() ? SystemAuthorities.of(System.getenv()).loadWithJdk() : trusted);
+                    trusted.isEmpty() ? SystemCas.of(System.getenv()).loadWithJdk() : trusted);
         }
         return verifying;
     }

@@ -74,7 +74,7 @@ final class Dialer {
         socket.setTcpNoDelay(true);
         SSLSocket secured = deadline.guardWrapper(tls.over(socket, serverName, skipVerify));
         SSLParameters parameters = secured.getSSLParameters();
-        ServerName.ask(parameters, serverName, !skipVerify);
+        ServerName.call(parameters, serverName, !skipVerify);
         parameters.setApplicationProtocols(protocols);
         secured.setSSLParameters(parameters);
         try {

@@ -9,7 +9,7 @@ record DisallowedCheck(LocalCheck check, String reason, CheckResultWriter result
 
     @Override
     public void start() {
-        results.refuse(check, reason);
+        results.reject(check, reason);
     }
 
     @Override

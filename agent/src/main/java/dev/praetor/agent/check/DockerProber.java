@@ -44,11 +44,11 @@ final class DockerProber implements Prober {
                 if (deadline.isExpired()) {
                     return timedOut(output);
                 }
-                log.say(Level.TRACE, "Check output", "output", output);
-                return ScriptProber.judge(engine.exitCode(container, id), output);
+                log.write(Level.TRACE, "Check output", "output", output);
+                return ScriptProber.toResult(engine.exitCode(container, id), output);
             } catch (IOException cause) {
                 String reason = String.valueOf(cause.getMessage());
-                log.say(Level.DEBUG, "Check failed", "error", reason);
+                log.write(Level.DEBUG, "Check failed", "error", reason);
                 return deadline.isExpired() ? timedOut("") : CheckResult.critical(reason);
             }
         }

@@ -84,40 +84,43 @@ public final class HttpCaller {
 
     /** Sends the request and blocks until it completes. */
     public Result call(Call call) {
-        CheckHttpRequest question = new CheckHttpRequest(call.method(), call.url(), call.headers(), call.body(), null);
+        CheckHttpRequest request = new CheckHttpRequest(call.method(), call.url(), call.headers(), call.body(), null);
         try (Deadline deadline = new Deadline(timers, call.timeout())) {
-            return follow(call, question, deadline);
+            return follow(call, request, deadline);
         }
     }
 
     private Result follow(Call call, CheckHttpRequest first, Deadline deadline) {
-        CheckHttpRequest question = first;
-        String shownUrl = question.url();
+        CheckHttpRequest request = first;
+        String shownUrl = request.url();
         for (int redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
             try {
-                CheckHttpResponse answer = send(call, question, deadline);
-                String location = answer.location();
-                if (!call.followsRedirects() || location == null || location.isEmpty() || !isRedirect(answer.code())) {
-                    return new Result.Answered(answer.code(), answer.status(), answer.body(), answer.output());
+                CheckHttpResponse response = send(call, request, deadline);
+                String location = response.location();
+                if (!call.followsRedirects()
+                        || location == null
+                        || location.isEmpty()
+                        || !isRedirect(response.code())) {
+                    return new Result.Answered(response.code(), response.status(), response.body(), response.output());
                 }
                 shownUrl = location;
-                question = question.redirected(answer.code(), HttpTarget.resolve(question.url(), location));
+                request = request.redirected(response.code(), HttpTarget.resolve(request.url(), location));
             } catch (IOException cause) {
                 String reason = deadline.isExpired()
                         ? "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
                         : reason(cause);
-                return failed(question, shownUrl, reason);
+                return failed(request, shownUrl, reason);
             }
         }
-        return failed(question, shownUrl, "stopped after " + MAX_REDIRECTS + " redirects");
+        return failed(request, shownUrl, "stopped after " + MAX_REDIRECTS + " redirects");
     }
 
     private static boolean isRedirect(int code) {
         return code == 301 || code == 302 || code == 303 || code == 307 || code == 308;
     }
 
-    private CheckHttpResponse send(Call call, CheckHttpRequest question, Deadline deadline) throws IOException {
-        PreparedCheckRequest prepared = prepare(question);
+    private CheckHttpResponse send(Call call, CheckHttpRequest request, Deadline deadline) throws IOException {
+        PreparedCheckRequest prepared = prepare(request);
         HttpTarget target = prepared.target();
         ProxyAddress proxy = prepared.proxy();
         Socket socket = proxy == null
@@ -129,15 +132,15 @@ public final class HttpCaller {
             socket = Dialer.secure(socket, name, call.tlsSkipVerify(), tls.get(), deadline);
         }
         socket.getOutputStream().write(prepared.bytes());
-        return CheckHttpResponse.read(socket.getInputStream(), question.method().equals("HEAD"), call.outputMaximum());
+        return CheckHttpResponse.read(socket.getInputStream(), request.method().equals("HEAD"), call.outputMaximum());
     }
 
-    private PreparedCheckRequest prepare(CheckHttpRequest question) throws IOException {
+    private PreparedCheckRequest prepare(CheckHttpRequest request) throws IOException {
         PreparedCheckRequest known = last;
-        if (known != null && known.question().equals(question)) {
+        if (known != null && known.request().equals(request)) {
             return known;
         }
-        PreparedCheckRequest prepared = PreparedCheckRequest.of(question, proxies);
+        PreparedCheckRequest prepared = PreparedCheckRequest.of(request, proxies);
         last = prepared;
         return prepared;
     }
@@ -146,8 +149,8 @@ public final class HttpCaller {
         return cause instanceof SSLException secured ? TlsFailure.ofHttp(secured) : String.valueOf(cause.getMessage());
     }
 
-    private static Result failed(CheckHttpRequest question, String url, String reason) {
-        String method = question.method();
+    private static Result failed(CheckHttpRequest request, String url, String reason) {
+        String method = request.method();
         String shown = method.substring(0, 1).toUpperCase(Locale.ROOT)
                 + method.substring(1).toLowerCase(Locale.ROOT);
         return new Result.Failed(shown + " \"" + HttpTarget.escaped(RedactedUrl.of(url)) + "\": " + reason);

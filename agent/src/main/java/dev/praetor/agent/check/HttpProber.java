@@ -41,15 +41,16 @@ final class HttpProber implements Prober {
     public CheckResult probe() {
         return switch (caller.call(call)) {
             case HttpCaller.Result.Failed(String text) -> CheckResult.critical(text);
-            case HttpCaller.Result.Answered answer -> toCheckResult(answer);
+            case HttpCaller.Result.Answered response -> toCheckResult(response);
         };
     }
 
-    private CheckResult toCheckResult(HttpCaller.Result.Answered answer) {
-        String output = "HTTP " + call.method() + " " + shownUrl + ": " + answer.status() + " Output: " + answer.body();
-        if (answer.code() >= 200 && answer.code() <= 299) {
+    private CheckResult toCheckResult(HttpCaller.Result.Answered response) {
+        String output =
+                "HTTP " + call.method() + " " + shownUrl + ": " + response.status() + " Output: " + response.body();
+        if (response.code() >= 200 && response.code() <= 299) {
             return CheckResult.passing(output);
         }
-        return answer.code() == TOO_MANY_REQUESTS ? CheckResult.warning(output) : CheckResult.critical(output);
+        return response.code() == TOO_MANY_REQUESTS ? CheckResult.warning(output) : CheckResult.critical(output);
     }
 }

@@ -9,7 +9,7 @@ final class Output {
     private Output() {}
 
     /** Truncates the output of a TTL update, keeping its start and appending the total size. */
-    static String told(String output, int maximum) {
+    static String notified(String output, int maximum) {
         byte[] bytes = output.getBytes(StandardCharsets.UTF_8);
         if (bytes.length <= maximum) {
             return output;

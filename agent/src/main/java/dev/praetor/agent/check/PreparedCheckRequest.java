@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the encoded request; must not be modified
  */
 record PreparedCheckRequest(
-        CheckHttpRequest question,
+        CheckHttpRequest request,
         HttpTarget target,
         @Nullable ProxyAddress proxy,
         byte[] bytes) {
@@ -21,11 +21,11 @@ record PreparedCheckRequest(
     /**
      * @throws IOException with Go's message, if the URL is invalid
      */
-    static PreparedCheckRequest of(CheckHttpRequest question, ProxySettings proxies) throws IOException {
-        HttpTarget target = HttpTarget.of(question.url());
+    static PreparedCheckRequest of(CheckHttpRequest request, ProxySettings proxies) throws IOException {
+        HttpTarget target = HttpTarget.of(request.url());
         HostPort address = target.address();
         ProxyAddress proxy = proxies.proxyFor(target.secure(), address.host(), address.port());
         boolean forwarded = proxy != null && !target.secure() && !proxy.scheme().equals("socks5");
-        return new PreparedCheckRequest(question, target, proxy, question.encoded(target, forwarded ? proxy : null));
+        return new PreparedCheckRequest(request, target, proxy, request.encoded(target, forwarded ? proxy : null));
     }
 }

@@ -1,9 +1,9 @@
 package dev.praetor.agent.check;
 
-import dev.praetor.base.process.ProgramStreams;
+import dev.praetor.base.process.ProcessStreams;
 
 /** Keeps the tail of a program's output. Owned by the thread that waits for the program. */
-public final class ProgramOutput implements ProgramStreams.Printed {
+public final class ProgramOutput implements ProcessStreams.Printed {
 
     private final Tail tail;
 

@@ -10,9 +10,10 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.Router;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.Router;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,7 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
     }
 
     private Reply<Seen> query(long index) {
-        return router.call(Methods.HEALTH_NODE_CHECKS, request(index, WAIT), Caller.SELF)
+        return router.call(HealthMethods.NODE_CHECKS, request(index, WAIT), Caller.SELF)
                 .then(response -> evaluate(
                         response.value().healthChecks(), response.value().meta().index()));
     }
@@ -80,7 +81,7 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
         if (known) {
             return Reply.of(new Seen(result, index));
         }
-        return router.call(Methods.CATALOG_NODE_SERVICES, request(0, Duration.ZERO), Caller.SELF)
+        return router.call(CatalogMethods.NODE_SERVICES, request(0, Duration.ZERO), Caller.SELF)
                 .map(response -> new Seen(has(response.value().nodeServices(), service) ? result : missing(), index));
     }
 
@@ -99,7 +100,7 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
     }
 
     @Override
-    public void answered(Seen seen) {
+    public void responded(Seen seen) {
         results.report(check, seen.result());
     }
 

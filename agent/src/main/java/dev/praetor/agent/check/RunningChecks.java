@@ -25,13 +25,13 @@ public final class RunningChecks implements CheckRunners, AutoCloseable {
     }
 
     @Override
-    public @Nullable String refusal(CheckType type, Origin origin) {
+    public @Nullable String rejection(CheckType type, Origin origin) {
         CheckKind kind = CheckKind.running(type.probe());
         if (kind == CheckKind.OS_SERVICE) {
             // Consul returns the same error on all platforms but Windows (http-api.md row 55).
             return "not implemented";
         }
-        return kind.runsCommand() ? scripts.refusal(origin) : null;
+        return kind.runsCommand() ? scripts.rejection(origin) : null;
     }
 
     /** Returns the current script check policy. */
@@ -39,7 +39,7 @@ public final class RunningChecks implements CheckRunners, AutoCloseable {
         return scripts;
     }
 
-    /** Sets the script check policy. Running checks are unaffected until {@link #obey} is called. */
+    /** Sets the script check policy. Running checks are unaffected until {@link #applyPermission} is called. */
     public void scripts(ScriptPermission permission) {
         scripts = permission;
     }
@@ -49,9 +49,9 @@ public final class RunningChecks implements CheckRunners, AutoCloseable {
      *
      * @param before the policy under which the checks were started
      */
-    public void obey(ScriptPermission before, Collection<LocalCheck> checks) {
+    public void applyPermission(ScriptPermission before, Collection<LocalCheck> checks) {
         for (LocalCheck check : checks) {
-            boolean changed = (before.refusal(check.origin()) == null) != (scripts.refusal(check.origin()) == null);
+            boolean changed = (before.rejection(check.origin()) == null) != (scripts.rejection(check.origin()) == null);
             if (changed && CheckKind.running(check.type().probe()).runsCommand()) {
                 start(check);
             }
@@ -60,8 +60,8 @@ public final class RunningChecks implements CheckRunners, AutoCloseable {
 
     @Override
     public void start(LocalCheck check) {
-        String reason = refusal(check.type(), check.origin());
-        replace(check.id(), reason == null ? factory.create(check, null) : factory.refused(check, reason));
+        String reason = rejection(check.type(), check.origin());
+        replace(check.id(), reason == null ? factory.create(check, null) : factory.rejected(check, reason));
     }
 
     @Override

@@ -17,7 +17,7 @@ public record ScriptPermission(boolean all, boolean configured) {
             + " 'enable_script_checks' or 'enable_local_script_checks' to true";
 
     /** Returns why a script check from this origin may not run, or {@code null} if it may. */
-    public @Nullable String refusal(Origin origin) {
+    public @Nullable String rejection(Origin origin) {
         if (all) {
             return null;
         }

@@ -2,8 +2,8 @@ package dev.praetor.agent.check;
 
 import dev.praetor.agent.local.Probe;
 import dev.praetor.base.go.GoDuration;
-import dev.praetor.base.process.Program;
-import dev.praetor.base.process.ProgramStreams;
+import dev.praetor.base.process.ChildProcess;
+import dev.praetor.base.process.ProcessStreams;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -34,22 +34,22 @@ final class ScriptProber implements Prober {
     @Override
     public CheckResult probe() throws InterruptedException {
         ProgramOutput output = new ProgramOutput(outputMaximum);
-        ProgramStreams streams = new ProgramStreams.Piped(new byte[0], output);
-        try (Program program = Program.start(command, Map.of(), streams)) {
+        ProcessStreams streams = new ProcessStreams.Piped(new byte[0], output);
+        try (ChildProcess program = ChildProcess.start(command, Map.of(), streams)) {
             if (!program.endsWithin(timeout)) {
                 return timedOut(program, output);
             }
-            log.say(Level.TRACE, "Check output", "output", output.text());
-            return judge(program.await(), output.text());
+            log.write(Level.TRACE, "Check output", "output", output.text());
+            return toResult(program.await(), output.text());
         } catch (IOException cause) {
             String reason = String.valueOf(cause.getMessage());
-            log.say(Level.ERROR, "Check failed to invoke", "error", reason);
+            log.write(Level.ERROR, "Check failed to invoke", "error", reason);
             return CheckResult.critical(reason);
         }
     }
 
     /** Maps an exit code to a check result. */
-    static CheckResult judge(int exitCode, String output) {
+    static CheckResult toResult(int exitCode, String output) {
         return switch (exitCode) {
             case 0 -> CheckResult.passing(output);
             case 1 -> CheckResult.warning(output);
@@ -57,11 +57,11 @@ final class ScriptProber implements Prober {
         };
     }
 
-    private CheckResult timedOut(Program program, ProgramOutput printed) throws InterruptedException {
+    private CheckResult timedOut(ChildProcess program, ProgramOutput printed) throws InterruptedException {
         program.kill();
         // A process stuck in the kernel survives SIGKILL, so wait only briefly and use the output so far.
         program.endsWithin(Duration.ofSeconds(1));
-        log.say(Level.WARN, "Timed out running check", "timeout", GoDuration.format(timeout));
+        log.write(Level.WARN, "Timed out running check", "timeout", GoDuration.format(timeout));
         String output = printed.text();
         String message = "Timed out (" + GoDuration.format(timeout) + ") running check";
         return CheckResult.critical(output.isEmpty() ? message : message + "\n\n" + output);

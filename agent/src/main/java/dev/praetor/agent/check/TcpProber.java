@@ -50,7 +50,7 @@ final class TcpProber implements Prober {
     }
 
     private CheckResult failed(String reason) {
-        log.say(
+        log.write(
                 Level.WARN,
                 probe.tcpUseTLS() ? "Check TCP+TLS connection failed" : "Check TCP connection failed",
                 "error",

@@ -68,7 +68,7 @@ final class TtlCheck implements RunningCheck {
     }
 
     void update(String status, String output) {
-        String kept = Output.told(output, outputMaximum);
+        String kept = Output.notified(output, outputMaximum);
         synchronized (this) {
             if (stopped) {
                 return;

@@ -53,7 +53,7 @@ final class UdpProber implements Prober {
     }
 
     private CheckResult failed(String step, String reason) {
-        log.say(Level.WARN, "Check socket " + step + " failed", "error", reason);
+        log.write(Level.WARN, "Check socket " + step + " failed", "error", reason);
         return CheckResult.critical(reason);
     }
 

@@ -1,23 +1,23 @@
 package dev.praetor.agent.cluster;
 
-import dev.praetor.agent.ParallelTasks;
 import dev.praetor.agent.config.GossipConfig;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.task.ParallelTasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.PoolHub;
 import dev.praetor.gossip.swim.PoolTimings;
-import dev.praetor.server.Pools;
+import dev.praetor.server.cluster.Pools;
 import dev.praetor.server.members.Advertisement;
 import dev.praetor.server.members.ClientLog;
 import dev.praetor.server.members.ClientTags;
 import dev.praetor.server.members.LanRule;
 import dev.praetor.server.members.LanServers;
-import dev.praetor.server.members.PraetorMark;
+import dev.praetor.server.members.PraetorTag;
 import dev.praetor.server.members.ServerLog;
 import dev.praetor.server.members.ServerTags;
 import dev.praetor.server.members.WanFloodJoiner;
@@ -89,11 +89,12 @@ public final class GossipPools implements AutoCloseable {
                 datacenter, tags.lan(), stage, !config.gossip().lan().join().isEmpty());
         events.add(new ServerLog(false));
         events.add(advertisement);
-        Pool lan = lan(config).open(advertisement.first(), new LanRule(datacenter, name, nodeId), events, metrics);
+        Pool lan =
+                lan(config).open(advertisement.currentTags(), new LanRule(datacenter, name, nodeId), events, metrics);
         stage.opened(lan);
         LanServers servers = new LanServers(datacenter, lan::members);
         events.add(servers);
-        servers.look();
+        servers.refresh();
         events.add(SplitClusterAlarm.of(lan::members, timers, metrics));
         Pool wan = null;
         PoolHub wanEvents = new PoolHub();
@@ -101,8 +102,8 @@ public final class GossipPools implements AutoCloseable {
             if (ports.serfWan() >= 0) {
                 wanEvents.add(new ServerLog(true));
                 wanEvents.add(advertisement);
-                wan = wan(config).open(PraetorMark.on(tags.wan()), new WanRule(), wanEvents, metrics);
-                stage.openedWide(wan);
+                wan = wan(config).open(PraetorTag.addTo(tags.wan()), new WanRule(), wanEvents, metrics);
+                stage.openedWan(wan);
             }
         } catch (IOException | RuntimeException failure) {
             lan.close();
@@ -137,7 +138,7 @@ public final class GossipPools implements AutoCloseable {
     public static GossipPools complete(Pools pools, String datacenter, Timers timers) {
         LanServers servers = new LanServers(datacenter, pools.lan()::members);
         pools.lanEvents().add(servers);
-        servers.look();
+        servers.refresh();
         RetryJoin noJoin = new RetryJoin(
                 new RetryJoin.Plan("LAN", List.of(), Duration.ZERO, 0),
                 new LoggedJoin("LAN", pools.lan())::join,
@@ -148,16 +149,16 @@ public final class GossipPools implements AutoCloseable {
     }
 
     /** Joins the WAN pool once the LAN members are known. */
-    private record WanJoin(RetryJoin join, WanFloodJoiner introducer) {
+    private record WanJoin(RetryJoin join, WanFloodJoiner floodJoiner) {
 
         void start() {
             join.start(() -> {});
-            introducer.start();
+            floodJoiner.start();
         }
 
         void stop() {
             join.stop();
-            introducer.close();
+            floodJoiner.close();
         }
     }
 
@@ -178,13 +179,13 @@ public final class GossipPools implements AutoCloseable {
         events.add(new ClientLog());
         Pool lan = lan(config)
                 .open(
-                        PraetorMark.on(tags.lan()),
+                        PraetorTag.addTo(tags.lan()),
                         new LanRule(datacenter, config.node().name(), nodeId),
                         events,
                         metrics);
         LanServers servers = new LanServers(datacenter, lan::members);
         events.add(servers);
-        servers.look();
+        servers.refresh();
         events.add(SplitClusterAlarm.of(lan::members, timers, metrics));
         RetryJoin join = joining("LAN", lan, config.gossip().lan(), () -> {}, timers, fatal);
         ServerRediscovery rediscovery = new ServerRediscovery(
@@ -214,10 +215,10 @@ public final class GossipPools implements AutoCloseable {
         return new RetryJoin.Plan(cluster, config.join(), config.joinInterval(), config.joinAttempts());
     }
 
-    private static PoolOpening lan(RuntimeConfig config) {
+    private static PoolOptions lan(RuntimeConfig config) {
         NetworkConfig network = config.network();
         int port = network.ports().serfLan();
-        return new PoolOpening(
+        return new PoolOptions(
                 config.node().role(),
                 "lan",
                 config.node().name(),
@@ -229,10 +230,10 @@ public final class GossipPools implements AutoCloseable {
                 file(config, "local"));
     }
 
-    private static PoolOpening wan(RuntimeConfig config) {
+    private static PoolOptions wan(RuntimeConfig config) {
         NetworkConfig network = config.network();
         int port = network.ports().serfWan();
-        return new PoolOpening(
+        return new PoolOptions(
                 "server",
                 "wan",
                 config.node().name() + "." + config.node().datacenter(),

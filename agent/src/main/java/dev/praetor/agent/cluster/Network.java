@@ -5,17 +5,17 @@ import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.time.Time;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.FatalErrorHandler;
-import dev.praetor.server.LogObserver;
-import dev.praetor.server.Pools;
-import dev.praetor.server.ServerLinks;
 import dev.praetor.server.ServerNode;
-import dev.praetor.server.ServerSettings;
+import dev.praetor.server.cluster.Pools;
+import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.leader.LeaderObserver;
+import dev.praetor.server.module.LogObserver;
+import dev.praetor.server.settings.ServerSettings;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Connects to other agents over the real network, using gossip and server ports at the configured addresses. */
-public enum Network implements Surroundings {
+public enum Network implements ClusterEnvironment {
     INSTANCE;
 
     @Override
@@ -38,9 +38,9 @@ public enum Network implements Surroundings {
             Time time,
             Pools pools,
             LogObserver log,
-            LeaderObserver duties,
+            LeaderObserver tasks,
             @Nullable ServerLinks links,
             FatalErrorHandler fatal) {
-        return ServerNode.start(settings, time.clock(), time.timers(), pools, log, duties, links, fatal);
+        return ServerNode.start(settings, time.clock(), time.timers(), pools, log, tasks, links, fatal);
     }
 }

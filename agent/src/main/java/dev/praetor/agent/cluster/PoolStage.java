@@ -23,7 +23,7 @@ final class PoolStage implements Advertisement.Stage {
     }
 
     /** Sets the WAN pool. */
-    synchronized void openedWide(Pool pool) {
+    synchronized void openedWan(Pool pool) {
         wan = pool;
         if (!present) {
             pool.present(false);
@@ -43,14 +43,14 @@ final class PoolStage implements Advertisement.Stage {
     }
 
     @Override
-    public synchronized void local(Map<String, String> tags) {
+    public synchronized void setLanTags(Map<String, String> tags) {
         if (lan != null) {
             lan.tags(tags).whenDone(outcome -> {});
         }
     }
 
     @Override
-    public synchronized void wide(boolean shown) {
+    public synchronized void setWanPresence(boolean shown) {
         present = shown;
         if (wan != null) {
             wan.present(shown);

@@ -22,7 +22,7 @@ import dev.praetor.rpc.client.SnapshotDialer;
 import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.rpc.port.PortServices;
 import dev.praetor.rpc.port.ServerPort;
-import dev.praetor.server.ServerLinks;
+import dev.praetor.server.cluster.ServerLinks;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.function.Supplier;

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 final class ServerRediscovery {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent");
-    private static final Duration SHORTEST_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
     private final List<String> addresses;
     private final Duration interval;
@@ -33,7 +33,7 @@ final class ServerRediscovery {
             Function<List<String>, Reply<Integer>> join,
             Timers timers) {
         this.addresses = plan.hosts();
-        this.interval = plan.interval().compareTo(SHORTEST_INTERVAL) < 0 ? SHORTEST_INTERVAL : plan.interval();
+        this.interval = plan.interval().compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : plan.interval();
         this.noServers = noServers;
         this.join = join;
         this.timers = timers;

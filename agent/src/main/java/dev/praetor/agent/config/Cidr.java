@@ -11,7 +11,7 @@ final class Cidr {
             return false;
         }
         String bits = text.substring(slash + 1);
-        int most = text.indexOf(':') >= 0 ? 128 : 32;
-        return bits.matches("[0-9]{1,3}") && Integer.parseInt(bits) <= most;
+        int max = text.indexOf(':') >= 0 ? 128 : 32;
+        return bits.matches("[0-9]{1,3}") && Integer.parseInt(bits) <= max;
     }
 }

@@ -38,7 +38,7 @@ final class CollectedRules {
         recursorStrategy();
         duration("dns_config.recursor_timeout", "recursor_timeout");
         durations("dns_config.cache_max_age");
-        for (String range : settings.texts("http_config.allow_write_http_from")) {
+        for (String range : settings.strings("http_config.allow_write_http_from")) {
             if (!Cidr.isValid(range)) {
                 collected.add("allow_write_http_from: invalid cidr: " + range);
             }
@@ -106,11 +106,11 @@ final class CollectedRules {
     }
 
     /** An invalid duration is treated as zero, so it produces two errors. */
-    private void atLeast(String key, Duration least) {
+    private void atLeast(String key, Duration min) {
         duration(key, key);
-        if (settings.has(key) && settings.duration(key, Duration.ZERO).compareTo(least) < 0) {
-            collected.add(key + ": duration '" + settings.text(key, "") + "' cannot be less than: "
-                    + GoDuration.format(least));
+        if (settings.has(key) && settings.duration(key, Duration.ZERO).compareTo(min) < 0) {
+            collected.add(
+                    key + ": duration '" + settings.text(key, "") + "' cannot be less than: " + GoDuration.format(min));
         }
     }
 }

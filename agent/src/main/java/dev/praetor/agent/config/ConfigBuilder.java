@@ -51,9 +51,9 @@ final class ConfigBuilder {
         if (!server && settings.flag("rpc.enable_streaming", false)) {
             warnings.add("rpc.enable_streaming = true has no effect when not running in server mode");
         }
-        warnOfAddresses("auto_encrypt.ip_san", "AutoEncrypt.IPSAN");
-        warnOfAddresses("auto_config.ip_sans", "auto_config.ip_sans");
-        DeprecatedKeys.warnOfUi(settings, warnings);
+        warnAboutAddresses("auto_encrypt.ip_san", "AutoEncrypt.IPSAN");
+        warnAboutAddresses("auto_config.ip_sans", "auto_config.ip_sans");
+        DeprecatedKeys.warnAboutUi(settings, warnings);
         NodeConfig node = node(network);
         TlsConfig tls = new TlsBuilder(settings, collected).build();
         TlsBuilder.checkGrpcPort(settings, tls);
@@ -84,13 +84,13 @@ final class ConfigBuilder {
                 AutoReload.of(settings, sources, tls),
                 settings,
                 warnings,
-                UnbuiltSettings.named(settings));
+                UnimplementedSettings.named(settings));
         new ValidationRules(settings, dev, server, warnings).check(config);
         NetworkBuilder.checkClashes(network);
         if (!collected.isEmpty()) {
             throw new ConfigException(Errors.list(collected));
         }
-        warnOfDanger(config);
+        warnAboutInsecureSettings(config);
         definitions.check();
         MeshRules.checkProvider(settings);
         new RoleRules(settings, server).check(config);
@@ -109,7 +109,7 @@ final class ConfigBuilder {
         firstEntries = BootstrapEntryRules.read(settings.objects("config_entries.bootstrap"), warnings);
         allowedNetworks("serf_lan_allowed_cidrs");
         allowedNetworks("serf_wan_allowed_cidrs");
-        TlsBuilder.checkPlaces(settings);
+        TlsBuilder.checkLocations(settings);
         if (settings.has("cache.entry_fetch_max_burst") && settings.number("cache.entry_fetch_max_burst", 1) <= 0) {
             throw new ConfigException("cache.entry_fetch_max_burst must be strictly positive, was: "
                     + settings.number("cache.entry_fetch_max_burst", 1));
@@ -126,7 +126,7 @@ final class ConfigBuilder {
     }
 
     private void allowedNetworks(String key) throws ConfigException {
-        List<String> wrong = settings.texts(key).stream()
+        List<String> wrong = settings.strings(key).stream()
                 .filter(each -> !Cidr.isValid(each))
                 .map(each -> "invalid cidr: " + each)
                 .toList();
@@ -136,7 +136,7 @@ final class ConfigBuilder {
     }
 
     /** Warns about insecure settings. */
-    private void warnOfDanger(RuntimeConfig config) {
+    private void warnAboutInsecureSettings(RuntimeConfig config) {
         if (config.checkRules().scripts()
                 && !config.acl().enabled()
                 && config.http().allowWriteFrom().isEmpty()) {
@@ -153,8 +153,8 @@ final class ConfigBuilder {
     }
 
     /** Warns about invalid IP SANs, which are ignored. */
-    private void warnOfAddresses(String key, String shown) {
-        for (String address : settings.texts(key)) {
+    private void warnAboutAddresses(String key, String shown) {
+        for (String address : settings.strings(key)) {
             if (!Ip.isValid(address)) {
                 warnings.add("Cannot parse ip " + GoQuote.quote(address) + " from " + shown);
             }
@@ -204,14 +204,14 @@ final class ConfigBuilder {
     private HttpConfig http() {
         return new HttpConfig(
                 settings.pairs("http_config.response_headers"),
-                settings.texts("http_config.block_endpoints"),
-                settings.texts("http_config.allow_write_http_from"),
+                settings.strings("http_config.block_endpoints"),
+                settings.strings("http_config.allow_write_http_from"),
                 settings.integer("http_config.max_header_bytes", 0),
                 settings.flag("http_config.use_cache", true),
                 settings.duration("discovery_max_stale", Duration.ZERO),
                 new QueryTimes(
                         settings.duration("default_query_time", QueryTimes.DEFAULT.standard()),
-                        settings.duration("max_query_time", QueryTimes.DEFAULT.longest())),
+                        settings.duration("max_query_time", QueryTimes.DEFAULT.max())),
                 settings.number("limits.kv_max_value_size", 524_288),
                 settings.number("limits.txn_max_req_len", 524_288),
                 settings.integer("limits.http_max_conns_per_client", 200),

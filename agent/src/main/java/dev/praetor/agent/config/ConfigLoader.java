@@ -71,7 +71,7 @@ public final class ConfigLoader {
         Map<String, Object> effective = new LinkedHashMap<>(tree);
         effective.keySet().removeAll(WITHOUT_EFFECT);
         Settings given = new Settings(effective);
-        DeprecatedKeys.warnOfDead(given, warnings);
+        DeprecatedKeys.warnAboutDead(given, warnings);
         EnterpriseKeys.warn(given, warnings);
         Settings settings = new Settings(DeprecatedKeys.replace(effective, warnings));
         return new ConfigBuilder(settings, sources, host, warnings).build();

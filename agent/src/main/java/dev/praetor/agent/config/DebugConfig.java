@@ -201,13 +201,13 @@ public final class DebugConfig {
         put(
                 "ConfigEntryBootstrap",
                 settings.objects("config_entries.bootstrap").stream()
-                        .map(FreeValues::map)
+                        .map(FreeFormValues::map)
                         .toList());
     }
 
     private void autoConfig() {
-        put("AutoEncryptIPSAN", bytes(settings.texts("auto_encrypt.ip_san")));
-        put("AutoConfig.IPSANs", bytes(settings.texts("auto_config.ip_sans")));
+        put("AutoEncryptIPSAN", bytes(settings.strings("auto_encrypt.ip_san")));
+        put("AutoConfig.IPSANs", bytes(settings.strings("auto_config.ip_sans")));
         for (Map.Entry<String, String> leeway : Map.of(
                         "expiration_leeway", "ExpirationLeeway",
                         "not_before_leeway", "NotBeforeLeeway",

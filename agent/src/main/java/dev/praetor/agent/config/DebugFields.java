@@ -22,7 +22,8 @@ final class DebugFields {
             String path = line.substring(0, blank);
             KeyTable.Key key = keys.path(path);
             if (key == null) {
-                throw new IllegalStateException("debug-fields.txt names " + path + ", which is no key");
+                throw new IllegalStateException(
+                        "debug-fields.txt names " + path + ", which is not a configuration key");
             }
             Object value = settings.find(path);
             if (value != null) {

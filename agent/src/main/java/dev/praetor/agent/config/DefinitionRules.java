@@ -47,7 +47,7 @@ final class DefinitionRules {
     private void collectService(Map<String, Object> service, boolean sidecar) {
         String name = text(service, "name");
         ConfiguredDefinitions.checksOf(service).forEach(this::collectCheck);
-        String meta = MetadataRules.violation(texts(service.get("meta")));
+        String meta = MetadataRules.violation(strings(service.get("meta")));
         if (meta != null) {
             collected.add("invalid meta for service " + name + ": " + meta);
         }
@@ -144,9 +144,9 @@ final class DefinitionRules {
         return object.get(key) instanceof Long number ? number : otherwise;
     }
 
-    private static Map<String, String> texts(@Nullable Object map) {
-        Map<String, String> texts = new TreeMap<>();
-        Settings.mapOf(map).forEach((key, value) -> texts.put(key, String.valueOf(value)));
-        return texts;
+    private static Map<String, String> strings(@Nullable Object map) {
+        Map<String, String> strings = new TreeMap<>();
+        Settings.mapOf(map).forEach((key, value) -> strings.put(key, String.valueOf(value)));
+        return strings;
     }
 }

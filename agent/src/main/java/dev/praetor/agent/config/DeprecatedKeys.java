@@ -91,7 +91,7 @@ final class DeprecatedKeys {
     }
 
     /** Warns about deprecated keys that have no replacement. These warnings come first. */
-    static void warnOfDead(Settings settings, List<String> warnings) {
+    static void warnAboutDead(Settings settings, List<String> warnings) {
         for (Object sink : Settings.mapOf(settings.find("audit.sink")).values()) {
             if (Settings.mapOf(sink).containsKey("name")) {
                 warnings.add("config key audit.sink[].name is deprecated and should be removed");
@@ -103,7 +103,7 @@ final class DeprecatedKeys {
     }
 
     /** Warns about deprecated UI keys. These warnings come after the others. */
-    static void warnOfUi(Settings settings, List<String> warnings) {
+    static void warnAboutUi(Settings settings, List<String> warnings) {
         for (String[] name : UI_NAMES) {
             if (settings.has(name[0])) {
                 warnings.add(warning(name[0], name[1]));

@@ -50,7 +50,7 @@ final class DnsBuilder {
 
     private List<String> recursors() throws ConfigException {
         Set<String> found = new LinkedHashSet<>();
-        for (String given : settings.texts("recursors")) {
+        for (String given : settings.strings("recursors")) {
             String expanded;
             try {
                 expanded = template.expandPlainly(given);

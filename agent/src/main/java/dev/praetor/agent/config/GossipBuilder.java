@@ -44,13 +44,13 @@ final class GossipBuilder {
                 settings.duration(key + ".probe_timeout", usual.probeTimeout()),
                 settings.integer(key + ".suspicion_mult", usual.suspicionMultiplier()));
         List<String> join = new ArrayList<>();
-        for (String each : settings.texts("retry_join" + suffix)) {
+        for (String each : settings.strings("retry_join" + suffix)) {
             join.addAll(addresses(each));
         }
         return new GossipConfig.Pool(
                 tuning,
                 settings.duration("reconnect_timeout" + suffix, Duration.ZERO),
-                AllowedNetworks.of(settings.texts("serf_" + name + "_allowed_cidrs")),
+                AllowedNetworks.of(settings.strings("serf_" + name + "_allowed_cidrs")),
                 List.copyOf(join),
                 settings.duration("retry_interval" + suffix, JOIN_INTERVAL),
                 settings.integer("retry_max" + suffix, 0));

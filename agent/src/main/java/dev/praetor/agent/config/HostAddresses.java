@@ -23,9 +23,9 @@ public record HostAddresses(LocalHost machine) {
      * @throws ConfigException if there is not exactly one
      */
     String onlyPrivate() throws ConfigException {
-        List<String> found = texts(each -> isPrivate4(each) && !loopback(each));
+        List<String> found = strings(each -> isPrivate4(each) && !loopback(each));
         if (found.isEmpty() && up().stream().allMatch(HostAddresses::loopback)) {
-            found = texts(each -> each.subnet().inetAddress() instanceof Inet4Address);
+            found = strings(each -> each.subnet().inetAddress() instanceof Inet4Address);
         }
         if (found.isEmpty()) {
             throw new ConfigException("No private IPv4 address found");
@@ -43,7 +43,7 @@ public record HostAddresses(LocalHost machine) {
      * @throws ConfigException when there is none or more than one
      */
     String onlyPublicIpv6() throws ConfigException {
-        List<String> found = texts(HostAddresses::isPublic6);
+        List<String> found = strings(HostAddresses::isPublic6);
         if (found.isEmpty()) {
             throw new ConfigException("No public IPv6 address found");
         }
@@ -61,9 +61,9 @@ public record HostAddresses(LocalHost machine) {
                 .toList();
     }
 
-    private List<String> texts(Predicate<InterfaceAddress> wanted) {
+    private List<String> strings(Predicate<InterfaceAddress> expected) {
         return up().stream()
-                .filter(wanted)
+                .filter(expected)
                 .map(InterfaceAddress::subnet)
                 .map(Subnet::address)
                 .toList();

@@ -32,7 +32,7 @@ final class KeyAdvice {
             Map.entry("root.http_api_response_headers", "http_config.response_headers"));
 
     /** An upper bound on key length. Longer names are not compared. */
-    private static final int LONGEST = 64;
+    private static final int MAX_LENGTH = 64;
 
     private KeyAdvice() {}
 
@@ -42,18 +42,18 @@ final class KeyAdvice {
      * @param section the section of the unknown key
      * @param known the valid keys of that section
      */
-    static @Nullable String meant(String section, String name, Collection<String> known) {
+    static @Nullable String suggestion(String section, String name, Collection<String> known) {
         String former = FORMER.get(section + "." + name.toLowerCase(Locale.ROOT));
-        if (former != null || name.length() > LONGEST) {
+        if (former != null || name.length() > MAX_LENGTH) {
             return former;
         }
         String letters = letters(name);
         String nearest = null;
-        int least = letters.length() < 6 ? 2 : 3;
+        int min = letters.length() < 6 ? 2 : 3;
         for (String key : known) {
             int distance = distance(letters, letters(key));
-            if (distance < least) {
-                least = distance;
+            if (distance < min) {
+                min = distance;
                 nearest = key;
             }
         }

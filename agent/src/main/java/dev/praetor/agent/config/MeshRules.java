@@ -28,10 +28,10 @@ final class MeshRules {
             throw new ConfigException(
                     "'" + FEDERATION + " = true' requires that 'node_name' not contain '/' characters");
         }
-        if (federation && !settings.texts("retry_join_wan").isEmpty()) {
+        if (federation && !settings.strings("retry_join_wan").isEmpty()) {
             throw new ConfigException("'retry_join_wan' is incompatible with '" + FEDERATION + " = true'");
         }
-        if (settings.texts("primary_gateways").isEmpty()) {
+        if (settings.strings("primary_gateways").isEmpty()) {
             return;
         }
         if (!server) {

@@ -9,7 +9,7 @@ import java.util.List;
  */
 final class NetworkBuilder {
 
-    private static final int HIGHEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private final Settings settings;
     private final HostAddresses host;
@@ -75,7 +75,7 @@ final class NetworkBuilder {
         List<String> grpc = several("addresses.grpc", client);
         List<String> grpcTls = several("addresses.grpc_tls", client);
         for (String key : List.of("retry_join", "retry_join_wan")) {
-            settings.texts(key).forEach(each -> checkTemplate(key, each));
+            settings.strings(key).forEach(each -> checkTemplate(key, each));
         }
         return new NetworkConfig(
                 bind,
@@ -100,8 +100,8 @@ final class NetworkBuilder {
         return found;
     }
 
-    private static String firstOf(String... texts) {
-        for (String text : texts) {
+    private static String firstOf(String... strings) {
+        for (String text : strings) {
             if (!text.isEmpty()) {
                 return text;
             }
@@ -132,7 +132,7 @@ final class NetworkBuilder {
 
     private int port(String name, int otherwise) {
         int port = settings.integer("ports." + name, otherwise);
-        if (port > HIGHEST_PORT) {
+        if (port > MAX_PORT) {
             collected.add("ports." + name + ": invalid port: " + port);
         }
         return port <= 0 ? -1 : port;

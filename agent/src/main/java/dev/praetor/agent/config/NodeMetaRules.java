@@ -9,9 +9,9 @@ final class NodeMetaRules {
     private NodeMetaRules() {}
 
     static void check(Map<String, String> meta) throws ConfigException {
-        String refusal = MetadataRules.violation(meta);
-        if (refusal != null) {
-            throw new ConfigException("node_meta invalid: " + refusal);
+        String rejection = MetadataRules.violation(meta);
+        if (rejection != null) {
+            throw new ConfigException("node_meta invalid: " + rejection);
         }
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 /** Warns about names that are invalid in DNS or certificates (config.md 10.3). */
 final class NodeNameRules {
 
-    private static final int LONGEST_LABEL = 63;
+    private static final int MAX_LABEL_LENGTH = 63;
 
     private NodeNameRules() {}
 
@@ -16,7 +16,7 @@ final class NodeNameRules {
                     + " alphanumeric characters with dashes in between.");
         }
         String name = node.name();
-        if (name.length() > LONGEST_LABEL) {
+        if (name.length() > MAX_LABEL_LENGTH) {
             warnings.add("Node name \"" + name + "\" will not be discoverable via DNS due to it being too long. Valid"
                     + " lengths are between 1 and 63 bytes.");
         } else if (!name.matches("[A-Za-z0-9-]*")) {

@@ -85,7 +85,7 @@ final class RoleRules {
             throw new ConfigException("One of auto_config.intro_token, auto_config.intro_token_file or the"
                     + " CONSUL_INTRO_TOKEN environment variable must be set to enable auto_config");
         }
-        if (settings.texts("auto_config.server_addresses").isEmpty()) {
+        if (settings.strings("auto_config.server_addresses").isEmpty()) {
             throw new ConfigException("auto_config.enabled is set without providing a list of addresses");
         }
     }

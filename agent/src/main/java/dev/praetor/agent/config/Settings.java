@@ -69,7 +69,7 @@ public final class Settings {
         }
     }
 
-    public List<String> texts(String path) {
+    public List<String> strings(String path) {
         return find(path) instanceof List<?> list
                 ? list.stream().map(String::valueOf).toList()
                 : List.of();

@@ -119,7 +119,7 @@ final class SourceDecoder {
     private void unknown(String section, String path, String name) {
         String written = below(path, name);
         unknown.add("invalid config key " + written);
-        String meant = KeyAdvice.meant(section, name, table.names(section));
+        String meant = KeyAdvice.suggestion(section, name, table.names(section));
         if (meant != null) {
             advice.add(written + ": use " + meant);
         }
@@ -132,7 +132,7 @@ final class SourceDecoder {
 
     private @Nullable Object value(KeyTable.Key key, Object raw, String path) {
         return switch (key.kind()) {
-            case ANY -> free(raw, path, FreeValues::map);
+            case ANY -> free(raw, path, FreeFormValues::map);
             case BOOL -> scalar(raw) instanceof Boolean flag ? flag : wrong(path, "bool", scalar(raw));
             case STRING, DURATION -> string(single(raw), path);
             case INT -> integer(scalar(raw), path);
@@ -141,7 +141,7 @@ final class SourceDecoder {
             case STRINGS -> strings(raw, path);
             case MAP -> texts(raw, path);
             case LISTS -> lists(raw, path);
-            case ANYTHINGS -> freeList(raw, path, FreeValues::map);
+            case ANYTHINGS -> freeList(raw, path, FreeFormValues::map);
             case ENTRIES -> freeList(raw, path, fields -> fields);
             case OBJECT -> nested(key, raw, path);
             case OBJECTS -> objects(key, raw, path);
@@ -172,7 +172,7 @@ final class SourceDecoder {
     }
 
     private @Nullable Object notMap(String path, Object raw) {
-        wrongTypes.add("'" + path + "' expected a map, got '" + FreeValues.kind(raw) + "'");
+        wrongTypes.add("'" + path + "' expected a map, got '" + FreeFormValues.kind(raw) + "'");
         return null;
     }
 
@@ -215,17 +215,17 @@ final class SourceDecoder {
     }
 
     private @Nullable Object integer(Object raw, String path) {
-        Number number = FreeValues.number(raw);
+        Number number = FreeFormValues.number(raw);
         return number == null ? wrong(path, "int", raw) : (Object) number.longValue();
     }
 
     private @Nullable Object decimal(Object raw, String path) {
-        Number number = FreeValues.number(raw);
+        Number number = FreeFormValues.number(raw);
         return number == null ? wrong(path, "float64", raw) : (Object) number.doubleValue();
     }
 
     private @Nullable Object unsigned(Object raw, String path) {
-        Number number = FreeValues.number(raw);
+        Number number = FreeFormValues.number(raw);
         if (number == null) {
             return wrong(path, "uint64", raw);
         }
@@ -295,22 +295,22 @@ final class SourceDecoder {
         Map<String, Object> out = new LinkedHashMap<>();
         for (Map.Entry<?, ?> field : fields.entrySet()) {
             Object content = field.getValue();
-            Object texts = content == null ? List.of() : strings(content, path + "[" + field.getKey() + "]");
-            if (texts != null) {
-                out.put(String.valueOf(field.getKey()), texts);
+            Object strings = content == null ? List.of() : strings(content, path + "[" + field.getKey() + "]");
+            if (strings != null) {
+                out.put(String.valueOf(field.getKey()), strings);
             }
         }
         return out;
     }
 
     private @Nullable Object notList(String path, Object raw) {
-        wrongTypes.add("'" + path + "': source data must be an array or slice, got " + FreeValues.kind(raw));
+        wrongTypes.add("'" + path + "': source data must be an array or slice, got " + FreeFormValues.kind(raw));
         return null;
     }
 
     private @Nullable Object wrong(String path, String expected, Object raw) {
         wrongTypes.add("'" + path + "' expected type '" + expected + "', got unconvertible type '"
-                + FreeValues.type(raw) + "', value: '" + FreeValues.shown(raw) + "'");
+                + FreeFormValues.type(raw) + "', value: '" + FreeFormValues.shown(raw) + "'");
         return null;
     }
 }

@@ -6,7 +6,7 @@ import dev.praetor.base.hcl.HclException;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.base.text.RepeatedKey;
-import dev.praetor.base.text.SavedText;
+import dev.praetor.base.text.TextDecoder;
 import dev.praetor.base.text.TextException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,7 +88,7 @@ final class SourceFiles {
         boolean json = format.isEmpty() ? hasExtension(name, ".json") : format.equals("json");
         byte[] text;
         try {
-            text = SavedText.read(file);
+            text = TextDecoder.read(file);
         } catch (TextException e) {
             throw new ConfigException("failed to parse " + name + ": " + e.text());
         } catch (IOException e) {

@@ -30,7 +30,7 @@ final class TelemetryBuilder {
 
     private List<String> filters() {
         List<String> filters = new ArrayList<>();
-        for (String rule : settings.texts("telemetry.prefix_filter")) {
+        for (String rule : settings.strings("telemetry.prefix_filter")) {
             if (rule.isEmpty()) {
                 warnings.add("Cannot have empty filter rule in prefix_filter");
             } else if (rule.charAt(0) == '+' || rule.charAt(0) == '-') {

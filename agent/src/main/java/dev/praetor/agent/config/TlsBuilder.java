@@ -48,7 +48,7 @@ final class TlsBuilder {
     }
 
     /** Rejects keys that are in the wrong stanza. */
-    static void checkPlaces(Settings settings) throws ConfigException {
+    static void checkLocations(Settings settings) throws ConfigException {
         if (settings.has("tls.grpc.verify_outgoing")) {
             throw new ConfigException("verify_outgoing is not valid in the tls.grpc stanza");
         }

@@ -21,11 +21,11 @@ final class UiBuilder {
                 settings.text("ui_config.dir", ""),
                 contentPath(),
                 settings.text("ui_config.metrics_provider", ""),
-                settings.texts("ui_config.metrics_provider_files"),
+                settings.strings("ui_config.metrics_provider_files"),
                 settings.text("ui_config.metrics_provider_options_json", ""),
                 new UiConfig.MetricsProxy(
                         settings.text("ui_config.metrics_proxy.base_url", ""),
-                        settings.texts("ui_config.metrics_proxy.path_allowlist"),
+                        settings.strings("ui_config.metrics_proxy.path_allowlist"),
                         headers()),
                 settings.pairs("ui_config.dashboard_url_templates"));
     }

@@ -31,7 +31,7 @@ final class UiRules {
             throw invalid("ui-content-path cannot have 'v[0-9]'. received: ", path);
         }
         if (ui.address().equals("/debug/pprof/")) {
-            throw invalid("ui-content-path cannot be the path of the profiles. received: ", path);
+            throw invalid("ui-content-path cannot be the pprof path. received: ", path);
         }
         if (!NAME.matcher(ui.metricsProvider()).matches()) {
             throw invalid(

@@ -1,6 +1,5 @@
 package dev.praetor.agent.dns;
 
-import dev.praetor.agent.dns.answer.ServiceTtls;
 import dev.praetor.agent.dns.message.DnsName;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * {@code dns_config}). Immutable; replaced on reload.
  *
  * @param datacenter this agent's datacenter
- * @param wideAddresses {@code translate_wan_addrs}: whether to return WAN addresses for other datacenters; default
+ * @param wanAddresses {@code translate_wan_addrs}: whether to return WAN addresses for other datacenters; default
  *     false
  * @param domain default {@code consul.}
  * @param alternative the alternate domain, or {@code null}
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DnsSettings(
         String datacenter,
-        boolean wideAddresses,
+        boolean wanAddresses,
         DnsName domain,
         @Nullable DnsName alternative,
         int nodeTtl,

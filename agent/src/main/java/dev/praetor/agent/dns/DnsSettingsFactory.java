@@ -2,7 +2,6 @@ package dev.praetor.agent.dns;
 
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.DnsConfig;
-import dev.praetor.agent.dns.answer.ServiceTtls;
 import dev.praetor.agent.dns.message.DnsName;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import java.net.UnknownHostException;
 final class RecursorAddress {
 
     private static final int DNS_PORT = 53;
-    private static final int HIGHEST_PORT = 0xFFFF;
+    private static final int MAX_PORT = 0xFFFF;
 
     private RecursorAddress() {}
 
@@ -42,7 +42,7 @@ final class RecursorAddress {
         } catch (NumberFormatException e) {
             throw invalid("lookup tcp/" + text + ": unknown port");
         }
-        if (port < 0 || port > HIGHEST_PORT) {
+        if (port < 0 || port > MAX_PORT) {
             throw invalid("address " + text + ": invalid port");
         }
         return port == 0 ? DNS_PORT : port;

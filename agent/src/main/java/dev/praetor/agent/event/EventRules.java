@@ -59,8 +59,8 @@ public final class EventRules {
                         id.isFoundIn(service.id()) && (event.tagFilter().isEmpty() || hasTag(service, tag)));
     }
 
-    private static boolean hasTag(LocalService service, GoRegexp wanted) {
+    private static boolean hasTag(LocalService service, GoRegexp expected) {
         List<String> tags = service.service().tags();
-        return tags != null && tags.stream().anyMatch(wanted::isFoundIn);
+        return tags != null && tags.stream().anyMatch(expected::isFoundIn);
     }
 }

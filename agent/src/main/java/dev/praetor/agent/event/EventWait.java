@@ -35,7 +35,7 @@ final class EventWait {
 
     /** Starts waiting. Call once, after registering with {@link UserEvents}. */
     Reply<UserEvents.Found> begin(Timers timers, Duration time) {
-        look();
+        check();
         synchronized (this) {
             if (!ended) {
                 timeout = timers.schedule(time, this::end);
@@ -45,7 +45,7 @@ final class EventWait {
     }
 
     /** Called when an event of any name arrives. */
-    void look() {
+    void check() {
         if (events.find(name, visible).index() != known) {
             end();
         }

@@ -105,7 +105,7 @@ public final class UserEvents implements EventReceiver {
             take(time, payload);
             return;
         }
-        if (name.startsWith(EventNames.OWN) && !name.equals(EventNames.NEW_LEADER)) {
+        if (name.startsWith(EventNames.PREFIX) && !name.equals(EventNames.NEW_LEADER)) {
             log.atWarn().addKeyValue("event", name).log("Unhandled local event");
         }
     }
@@ -135,7 +135,7 @@ public final class UserEvents implements EventReceiver {
 
     private void notifyWaiters() {
         notifyPending.set(false);
-        waiting.forEach(EventWait::look);
+        waiting.forEach(EventWait::check);
     }
 
     private void add(UserEvent event) {

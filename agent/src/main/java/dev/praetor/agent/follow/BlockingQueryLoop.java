@@ -36,7 +36,7 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
     /** Receives the outcome of each query. Must not block, but may close the follower. */
     public interface Listener<R> {
 
-        void answered(R answer);
+        void responded(R response);
 
         /** Called on failure. The follower retries automatically. */
         void failed(Throwable cause);
@@ -98,14 +98,15 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
         }
         reply.whenDone(outcome -> {
             switch (outcome) {
-                case Outcome.Success<R>(R answer) -> answered(answer, Duration.ofNanos(clock.nanoTime() - started));
+                case Outcome.Success<R>(R response) ->
+                    responded(response, Duration.ofNanos(clock.nanoTime() - started));
                 case Outcome.Failure<R>(Throwable cause) -> failed(cause);
             }
         });
     }
 
-    private void answered(R answer, Duration took) {
-        long answered = subject.index().applyAsLong(answer);
+    private void responded(R response, Duration took) {
+        long answered = subject.index().applyAsLong(response);
         Duration pause;
         synchronized (this) {
             running = null;
@@ -118,7 +119,7 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
             failures = 0;
             pause = hasty ? pause(1) : between;
         }
-        listener.answered(answer);
+        listener.responded(response);
         continueAfter(pause);
     }
 

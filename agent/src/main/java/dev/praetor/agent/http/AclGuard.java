@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  */
 public final class AclGuard {
 
-    private final LocalPermissions rights;
+    private final LocalPermissions permissions;
     private final Function<Request, String> token;
     private final String nodeName;
 
@@ -26,15 +26,15 @@ public final class AclGuard {
      * @param token returns the token of a request, or an empty string
      * @param nodeName this agent's node name
      */
-    public AclGuard(LocalPermissions rights, Function<Request, String> token, String nodeName) {
-        this.rights = rights;
+    public AclGuard(LocalPermissions permissions, Function<Request, String> token, String nodeName) {
+        this.permissions = permissions;
         this.token = token;
         this.nodeName = nodeName;
     }
 
     /** Returns a guard that gets the token in a different way. */
     public AclGuard withToken(Function<Request, String> other) {
-        return new AclGuard(rights, other, nodeName);
+        return new AclGuard(permissions, other, nodeName);
     }
 
     /** Marks a handler as guarded. */
@@ -76,7 +76,7 @@ public final class AclGuard {
             return response;
         }
         String secret = token.apply(request);
-        Supplier<Reply<Permissions>> authorize = () -> rights.of(secret).map(now -> {
+        Supplier<Reply<Permissions>> authorize = () -> permissions.of(secret).map(now -> {
             now.require(Resource.AGENT, Access.READ, nodeName);
             return now;
         });
@@ -129,26 +129,26 @@ public final class AclGuard {
     /** Passes the permissions to a handler that checks them itself, based on the request. */
     public Handler by(LocalHandler handler) {
         return new Guarded(request -> {
-            Function<Permissions, Reply<Response>> answer = handler.handle(request);
+            Function<Permissions, Reply<Response>> response = handler.handle(request);
             return isOff()
-                    ? answer.apply(Permissions.UNLIMITED)
-                    : rights(request).then(answer);
+                    ? response.apply(Permissions.UNLIMITED)
+                    : permissions(request).then(response);
         });
     }
 
     /** Resolves the request's token again, for a handler that has blocked. Fails if the token does not exist. */
-    public Reply<Permissions> rights(Request request) {
-        return rights.of(token.apply(request));
+    public Reply<Permissions> permissions(Request request) {
+        return permissions.of(token.apply(request));
     }
 
     /** Whether the request's token has the given access to an unnamed resource. An unknown token has none. */
     public Reply<Boolean> permits(Request request, Resource resource, Access access) {
-        return rights(request).map(own -> own.allows(resource, access, "")).otherwise(_ -> Reply.of(false));
+        return permissions(request).map(own -> own.allows(resource, access, "")).otherwise(_ -> Reply.of(false));
     }
 
     /** Whether ACLs are disabled. */
     @SuppressWarnings("ReferenceEquality") // the constant is a sentinel
     public boolean isOff() {
-        return rights == LocalPermissions.OFF;
+        return permissions == LocalPermissions.OFF;
     }
 }

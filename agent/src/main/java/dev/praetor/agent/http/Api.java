@@ -2,7 +2,7 @@ package dev.praetor.agent.http;
 
 import dev.praetor.agent.cache.AgentCache;
 import dev.praetor.agent.wan.TranslatingRouter;
-import dev.praetor.server.route.Router;
+import dev.praetor.protocol.Router;
 import java.util.function.Supplier;
 
 /**

@@ -1,6 +1,6 @@
 package dev.praetor.agent.http;
 
-import dev.praetor.server.route.Encodings;
+import dev.praetor.protocol.Encodings;
 import java.util.function.Supplier;
 
 /**
@@ -36,7 +36,7 @@ public record Body(Encodings encodings, Object form, Supplier<byte[]> encoder) {
         if (form instanceof Own(int length)) {
             return length;
         }
-        return encodings.holds(form) ? bytes().length : -1;
+        return encodings.contains(form) ? bytes().length : -1;
     }
 
     /** Whether the bytes are cached for other clients that get the same result. */

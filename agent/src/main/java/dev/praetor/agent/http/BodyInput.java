@@ -51,9 +51,9 @@ final class BodyInput extends InputStream {
     }
 
     /** Makes all further reads fail, unless the body is already complete. */
-    synchronized void fail(String why) {
+    synchronized void fail(String reason) {
         if (!ended && problem == null) {
-            problem = why;
+            problem = reason;
             pieces.clear();
             waiting = 0;
             notifyAll();

@@ -19,11 +19,11 @@ final class BodyMemory {
     /** A connection's memory is counted in units of this many bytes, so small requests are not counted at all. */
     private static final long STEP = 64 * 1024;
 
-    private static final long LOG_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final long limit;
     private final MemoryBudget budget;
-    private final AtomicLong loggedAt = new AtomicLong(System.nanoTime() - LOG_PAUSE_NANOS);
+    private final AtomicLong loggedAt = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
 
     BodyMemory(long limit) {
         this.limit = limit;
@@ -55,7 +55,7 @@ final class BodyMemory {
                 return false;
             }
             if (more < 0) {
-                budget.give(-more);
+                budget.release(-more);
             }
             taken += more;
             return true;
@@ -86,7 +86,7 @@ final class BodyMemory {
             }
             if (!budget.take(bytes)) {
                 logRejection(client);
-                throw MemoryLimitException.exhausted(refusal());
+                throw MemoryLimitException.exhausted(rejection());
             }
             taken += bytes;
         }
@@ -95,7 +95,7 @@ final class BodyMemory {
         synchronized void release() {
             released = true;
             if (taken > 0) {
-                budget.give(taken);
+                budget.release(taken);
                 taken = 0;
             }
         }
@@ -112,7 +112,7 @@ final class BodyMemory {
     private void logRejection(InetSocketAddress client) {
         long now = System.nanoTime();
         long before = loggedAt.get();
-        if (now - before >= LOG_PAUSE_NANOS && loggedAt.compareAndSet(before, now)) {
+        if (now - before >= LOG_INTERVAL_NANOS && loggedAt.compareAndSet(before, now)) {
             LOG.atWarn()
                     .addKeyValue("from", client)
                     .addKeyValue("limit", limit)
@@ -122,7 +122,7 @@ final class BodyMemory {
     }
 
     /** Returns the error message for a rejected client. */
-    String refusal() {
+    String rejection() {
         return "Too many large requests at once: requests in progress use " + limit
                 + " bytes, a quarter of the agent's heap. Try again later.";
     }

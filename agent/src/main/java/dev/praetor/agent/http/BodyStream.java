@@ -102,7 +102,7 @@ final class BodyStream implements Streaming.Output {
     }
 
     @Override
-    public void breakOff() {
+    public void abort() {
         broken = true;
         end();
     }

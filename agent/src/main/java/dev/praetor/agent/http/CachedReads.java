@@ -4,8 +4,8 @@ import dev.praetor.agent.cache.CacheRequest;
 import dev.praetor.agent.cache.Cached;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 import java.util.function.Function;
 
@@ -17,22 +17,21 @@ public final class CachedReads {
     private CachedReads() {}
 
     /** Queries the cache or a server. Responses that go through the cache get an {@code X-Cache} header. */
-    public static <Q, R> Reply<Response> answer(
+    public static <Q, R> Reply<Response> response(
             Api api,
-            CacheRequest<Q, R> question,
+            CacheRequest<Q, R> request,
             QueryOptions options,
             Caller caller,
             Function<RpcResponse<R>, Response> response) {
         if (!options.useCache()) {
             return api.router()
-                    .call(question.method(), question.request().apply(options), caller)
+                    .call(request.method(), request.request().apply(options), caller)
                     .map(response);
         }
         return api.cache()
-                .read(question, options)
+                .read(request, options)
                 .map(cached -> response.apply(api.translating()
-                                .translated(
-                                        question.method(), question.request().apply(options), cached.answer()))
+                                .translated(request.method(), request.request().apply(options), cached.response()))
                         .with(headers(cached)));
     }
 

@@ -8,7 +8,7 @@ import dev.praetor.model.filter.Selectors;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySource;
-import dev.praetor.server.route.Caller;
+import dev.praetor.protocol.Caller;
 import dev.praetor.server.route.QueryTimes;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -26,7 +26,7 @@ public final class CommonParameters {
     private static final String PARTITIONS = " - Partitions are a Consul Enterprise feature";
 
     /** The maximum combined length of the path and filter of a cached request. */
-    private static final int LONGEST_CACHED = 4096;
+    private static final int MAX_CACHED_LENGTH = 4096;
 
     private final Api api;
 
@@ -161,7 +161,7 @@ public final class CommonParameters {
 
     /** Whether the request is short enough to cache. Each cache entry also holds its request. */
     private static boolean isShort(Request request) {
-        return request.path().length() + request.parameters().text("filter").length() <= LONGEST_CACHED;
+        return request.path().length() + request.parameters().text("filter").length() <= MAX_CACHED_LENGTH;
     }
 
     private boolean usesDiscoveryMaxStale(Request request) {
@@ -220,17 +220,17 @@ public final class CommonParameters {
     }
 
     /** Rejects namespaces and partitions, which are Consul Enterprise features. */
-    public void refuseEnterprise(Request request) {
-        refuse(request, "X-Consul-Namespace", "ns", NAMESPACES);
-        refusePartition(request);
+    public void rejectEnterprise(Request request) {
+        reject(request, "X-Consul-Namespace", "ns", NAMESPACES);
+        rejectPartition(request);
     }
 
     /** Rejects partitions, for endpoints that ignore namespaces. */
-    public void refusePartition(Request request) {
-        refuse(request, "X-Consul-Partition", "partition", PARTITIONS);
+    public void rejectPartition(Request request) {
+        reject(request, "X-Consul-Partition", "partition", PARTITIONS);
     }
 
-    private static void refuse(Request request, String header, String parameter, String feature) {
+    private static void reject(Request request, String header, String parameter, String feature) {
         if (!orEmpty(request.header(header)).isEmpty()) {
             throw new HttpError(400, "Invalid header: \"" + header + "\"" + feature);
         }

@@ -4,7 +4,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QuerySourceCodec;
-import dev.praetor.server.route.Method;
+import dev.praetor.protocol.Method;
 import java.util.function.Function;
 
 /**
@@ -26,6 +26,6 @@ public record DatacenterRead<R>(
         QueryOptions options = common.options(request);
         DCSpecificRequest call =
                 new DCSpecificRequest(common.datacenter(request), null, QuerySourceCodec.ZERO, "", options);
-        return api.router().call(method, call, common.caller(request)).map(answer -> form.apply(answer.value()));
+        return api.router().call(method, call, common.caller(request)).map(response -> form.apply(response.value()));
     }
 }

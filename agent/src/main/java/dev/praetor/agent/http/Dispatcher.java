@@ -39,10 +39,10 @@ final class Dispatcher {
     }
 
     /** Reports a completed request to the observer. */
-    void answered(HttpRequest request, long nanoseconds) {
+    void responded(HttpRequest request, long nanoseconds) {
         if (request.route().scope() != EncodedResponse.Scope.OUTSIDE) {
             RequestTarget target = request.head().target();
-            observer.answered(request, request.route().pattern(), target.escapedPath(), target.query(), nanoseconds);
+            observer.responded(request, request.route().pattern(), target.escapedPath(), target.query(), nanoseconds);
         }
     }
 
@@ -55,7 +55,7 @@ final class Dispatcher {
         if (escaped.isEmpty() && head.method().equals("CONNECT")) {
             return outside(404, "404 page not found\n");
         }
-        String restricted = SiteGuard.refusal(head, remote, settings.get());
+        String restricted = SiteGuard.rejection(head, remote, settings.get());
         if (restricted != null) {
             return rejected(Response.text(403, restricted));
         }
@@ -167,7 +167,7 @@ final class Dispatcher {
     }
 
     /** Calls the handler. Anything it throws becomes a failed reply, so that the client always gets a response. */
-    static Reply<Response> ask(HttpRequest request) {
+    static Reply<Response> invoke(HttpRequest request) {
         try {
             return request.route().handler().handle(request);
         } catch (RuntimeException | Error cause) {
@@ -176,7 +176,7 @@ final class Dispatcher {
     }
 
     /** Converts a handler's outcome to a response, indented and compressed if the client asked for that. */
-    EncodedResponse answer(HttpRequest request, Outcome<Response> outcome) {
+    EncodedResponse response(HttpRequest request, Outcome<Response> outcome) {
         try {
             return encode(
                     request,
@@ -187,12 +187,12 @@ final class Dispatcher {
         } catch (MemoryLimitException cause) {
             return EncodedResponse.of(failed(request, cause), EncodedResponse.Scope.ENDPOINT);
         } catch (RuntimeException | Error cause) {
-            return EncodedResponse.of(StatusMapping.answer(cause), EncodedResponse.Scope.ENDPOINT);
+            return EncodedResponse.of(StatusMapping.response(cause), EncodedResponse.Scope.ENDPOINT);
         }
     }
 
     private Response failed(HttpRequest request, Throwable cause) {
-        Response response = StatusMapping.answer(cause);
+        Response response = StatusMapping.response(cause);
         RequestTarget target = request.head().target();
         String error = new String(response.body().bytes(), StandardCharsets.UTF_8);
         observer.failed(request, target.escapedPath(), target.query(), error);
@@ -246,10 +246,10 @@ final class Dispatcher {
 
     /** Returns the body, indented if required. */
     private Body formatted(HttpRequest request, Response response) {
-        boolean asked = request.parameters().has("pretty");
+        boolean requested = request.parameters().has("pretty");
         boolean indented = Response.JSON.equals(response.contentType())
-                && (asked || settings.get().alwaysPretty());
-        return indented ? indented(response.body(), asked) : response.body();
+                && (requested || settings.get().alwaysPretty());
+        return indented ? indented(response.body(), requested) : response.body();
     }
 
     /**

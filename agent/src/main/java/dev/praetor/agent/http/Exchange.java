@@ -18,7 +18,7 @@ final class Exchange implements Consumer<Outcome<Response>> {
     private final HttpRequest request;
     private final long startNanos = System.nanoTime();
     private @Nullable Reply<Response> reply;
-    private @Nullable EncodedResponse answer;
+    private @Nullable EncodedResponse response;
 
     Exchange(HttpConnection connection, LoopContext loop, HttpServerContext edge, HttpRequest request) {
         this.connection = connection;
@@ -34,7 +34,7 @@ final class Exchange implements Consumer<Outcome<Response>> {
 
     void start() {
         Reply<Response> started =
-                request.isLong() ? workers.turn().then(now -> Dispatcher.ask(request)) : Dispatcher.ask(request);
+                request.isLong() ? workers.turn().then(now -> Dispatcher.invoke(request)) : Dispatcher.invoke(request);
         reply = started;
         started.whenDone(this);
     }
@@ -56,8 +56,8 @@ final class Exchange implements Consumer<Outcome<Response>> {
     }
 
     private void finish(Outcome<Response> outcome) {
-        answer = dispatcher.answer(request, outcome);
-        if (answer.stream() == null) {
+        response = dispatcher.response(request, outcome);
+        if (response.stream() == null) {
             ended();
         }
         if (loop.isCurrent()) {
@@ -69,13 +69,13 @@ final class Exchange implements Consumer<Outcome<Response>> {
 
     /** Called when the response is complete or the client has disconnected. */
     void ended() {
-        dispatcher.answered(request, System.nanoTime() - startNanos);
+        dispatcher.responded(request, System.nanoTime() - startNanos);
     }
 
     /** Called on the event loop. */
     void deliver() {
-        if (answer != null) {
-            connection.answered(this, answer);
+        if (response != null) {
+            connection.responded(this, response);
         }
     }
 }

@@ -29,7 +29,7 @@ final class HeadParser {
     sealed interface Result {
         record Accepted(RequestHead head) implements Result {}
 
-        record Refused(Rejection refusal) implements Result {}
+        record Refused(Rejection rejection) implements Result {}
     }
 
     /**
@@ -102,8 +102,8 @@ final class HeadParser {
                 new RequestHead(method, target, headers.trimmed(), length, http10, keepAlive, expect != null));
     }
 
-    private static Result rejected(Rejection refusal) {
-        return new Result.Refused(refusal);
+    private static Result rejected(Rejection rejection) {
+        return new Result.Refused(rejection);
     }
 
     /** Parses the header lines. Returns false if any is malformed. */

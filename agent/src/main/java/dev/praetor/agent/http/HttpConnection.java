@@ -137,7 +137,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         Exchange pending = exchange;
         exchange = null;
         sender.stop();
-        breakFeeding("unexpected EOF");
+        abortFeeding("unexpected EOF");
         if (pending != null) {
             pending.cancel();
         }
@@ -161,7 +161,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         try {
             takeSteps();
             if (ended && input.unread() == null) {
-                breakFeeding("unexpected EOF");
+                abortFeeding("unexpected EOF");
             }
             if (ended && isFree() && !yielded) {
                 endInput();
@@ -172,9 +172,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (finished) {
             input.release();
         }
-        input.tidy();
+        input.compact();
         if (!memory.hold(held()) && exchange == null && !finished) {
-            rejectIncomplete(503, edge.memory().refusal());
+            rejectIncomplete(503, edge.memory().rejection());
         }
         arrivals.afterRead();
         boolean inTurn = isFree() && !yielded;
@@ -223,7 +223,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void timeOut() {
-        rejectIncomplete(408, "No request data arrived for " + ReadStallDetector.PATIENCE_SECONDS + " seconds.");
+        rejectIncomplete(408, "No request data arrived for " + ReadStallDetector.TIMEOUT_SECONDS + " seconds.");
         sender.flush();
     }
 
@@ -234,7 +234,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (parser.isInBody()) {
             send(parser.head(), EncodedResponse.of(response, EncodedResponse.Scope.ENDPOINT), false);
         } else {
-            refuse(Rejection.of(response));
+            reject(Rejection.of(response));
         }
         parser.forget();
         input.release();
@@ -257,9 +257,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         });
     }
 
-    private void breakFeeding(String why) {
+    private void abortFeeding(String reason) {
         if (feeding != null) {
-            feeding.fail(why);
+            feeding.fail(reason);
             feeding = null;
             bodyBroken = true;
         }
@@ -270,7 +270,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (parser.isInBody()) {
             abort("unexpected EOF");
         } else if (input.unread() != null) {
-            refuse(Rejection.BAD_REQUEST);
+            reject(Rejection.BAD_REQUEST);
         } else {
             finished = true;
             closeAfterSending();
@@ -288,14 +288,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                 if (feeding == null) {
                     serveTooLarge(parser.received());
                 }
-                breakFeeding("http: request body too large");
+                abortFeeding("http: request body too large");
             }
-            case REFUSED -> refuse(parser.refusal());
+            case REFUSED -> reject(parser.rejection());
             case BROKEN -> {
                 if (feeding == null) {
                     abort(parser.problem());
                 }
-                breakFeeding(parser.problem());
+                abortFeeding(parser.problem());
             }
         }
         return true;
@@ -303,7 +303,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void begin(RequestHead head) {
         switch (edge.dispatcher().decide(head, remote)) {
-            case RoutingDecision.Answered answered -> respondEarly(head, answered.answer());
+            case RoutingDecision.Answered answered -> respondEarly(head, answered.response());
             case RoutingDecision.Served endpoint -> {
                 served = endpoint;
                 expectBody(head, edge.bodyLimit(endpoint.route()));
@@ -312,14 +312,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Responds without reading the body. A small body is discarded; a larger one closes the connection. */
-    private void respondEarly(RequestHead head, EncodedResponse answer) {
+    private void respondEarly(RequestHead head, EncodedResponse response) {
         boolean dropped =
                 !head.expectContinue() && head.contentLength() >= 0 && head.contentLength() <= MAX_DROPPED_BODY;
         boolean keepAlive = head.keepAlive() && (!head.hasBody() || dropped);
         if (head.hasBody() && keepAlive) {
             parser.dropBody(MAX_DROPPED_BODY);
         }
-        send(head, answer, keepAlive);
+        send(head, response, keepAlive);
     }
 
     private void expectBody(RequestHead head, long limit) {
@@ -379,7 +379,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private RoutingDecision.Served served() {
         if (served == null) {
-            throw new IllegalStateException("no endpoint waits for a body");
+            throw new IllegalStateException("no endpoint is waiting for a request body");
         }
         return served;
     }
@@ -409,8 +409,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private void start(HttpRequest request) {
         headSize = request.headSize();
         if (!memory.hold(headSize + request.body().length)) {
-            breakFeeding("rejected");
-            Response rejection = Response.text(503, edge.memory().refusal());
+            abortFeeding("rejected");
+            Response rejection = Response.text(503, edge.memory().rejection());
             send(request.head(), EncodedResponse.of(rejection, EncodedResponse.Scope.ENDPOINT), false);
             return;
         }
@@ -420,7 +420,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Sends the handler's response. */
-    void answered(Exchange answered, EncodedResponse answer) {
+    void responded(Exchange answered, EncodedResponse response) {
         if (exchange != answered) {
             return;
         }
@@ -428,18 +428,18 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         releaseDecoded();
         HttpRequest request = answered.request();
         RequestHead head = request.head();
-        breakFeeding("answered");
+        abortFeeding("answered");
         boolean bodyRead = request.bodyLength() == request.body().length && !bodyBroken;
-        Streaming source = answer.stream();
+        Streaming source = response.stream();
         if (source == null) {
-            send(head, answer, head.keepAlive() && bodyRead);
+            send(head, response, head.keepAlive() && bodyRead);
         } else if (head.method().equals("HEAD")) {
-            send(head, answer, head.keepAlive() && bodyRead);
+            send(head, response, head.keepAlive() && bodyRead);
             continueSending();
             answered.ended();
         } else {
             boolean chunked = !head.http10();
-            send(head, answer, head.keepAlive() && bodyRead && chunked);
+            send(head, response, head.keepAlive() && bodyRead && chunked);
             sender.stream(answered, source, chunked, this::wakeStream);
             continueSending();
         }
@@ -449,10 +449,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void send(RequestHead head, EncodedResponse answer, boolean keepAlive) {
-        sender.send(head, answer, keepAlive);
+    private void send(RequestHead head, EncodedResponse response, boolean keepAlive) {
+        sender.send(head, response, keepAlive);
         finished = !keepAlive;
-        if (answer.stream() == null) {
+        if (response.stream() == null) {
             continueSending();
         }
     }
@@ -474,9 +474,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void refuse(Rejection refusal) {
+    private void reject(Rejection rejection) {
         finished = true;
-        channel.write(Unpooled.wrappedBuffer(refusal.bytes()), channel.voidPromise());
+        channel.write(Unpooled.wrappedBuffer(rejection.bytes()), channel.voidPromise());
         closeAfterSending();
     }
 

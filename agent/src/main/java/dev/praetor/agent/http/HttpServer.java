@@ -41,7 +41,7 @@ public final class HttpServer implements AutoCloseable {
      * The most over-limit connections that may {@link Linger} at a time. Further ones are closed immediately, so that
      * the connection limit still bounds open files.
      */
-    static final int MOST_TURNED_AWAY = 64;
+    static final int MAX_REJECTED = 64;
 
     private static final int BACKLOG = 4096;
     private static final long CLOSE_MILLIS = 2000;
@@ -56,7 +56,7 @@ public final class HttpServer implements AutoCloseable {
     private final EventLoopGroup group;
     private final Map<EventLoop, LoopContext> loops = new HashMap<>();
     private final ListeningSockets listeners;
-    private final Semaphore lingerPermits = new Semaphore(MOST_TURNED_AWAY);
+    private final Semaphore lingerPermits = new Semaphore(MAX_REJECTED);
     /** Once closed, this group also closes any channel added later. */
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
@@ -195,12 +195,12 @@ public final class HttpServer implements AutoCloseable {
                 channel.close();
                 return;
             }
-            byte[] answer = Rejection.TOO_MANY_CONNECTIONS.bytes();
+            byte[] response = Rejection.TOO_MANY_CONNECTIONS.bytes();
             if (lingerPermits.tryAcquire()) {
                 channel.closeFuture().addListener(_ -> lingerPermits.release());
-                Linger.afterAnswer(channel, answer);
+                Linger.afterResponse(channel, response);
             } else {
-                channel.writeAndFlush(Unpooled.wrappedBuffer(answer)).addListener(ChannelFutureListener.CLOSE);
+                channel.writeAndFlush(Unpooled.wrappedBuffer(response)).addListener(ChannelFutureListener.CLOSE);
             }
         }
     }

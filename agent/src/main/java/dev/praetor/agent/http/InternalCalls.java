@@ -50,12 +50,12 @@ public final class InternalCalls {
         }
         RequestHead head = new RequestHead("GET", target, headers(token), 0, false, false, false);
         HttpRequest request = new HttpRequest(head, route, understood, new byte[0], 0, SELF);
-        Reply<Response> asked = Dispatcher.ask(request);
-        PendingReply<Response> answered = new PendingReply<>(asked::cancel);
-        asked.whenDone(outcome -> answered.succeed(
+        Reply<Response> requested = Dispatcher.invoke(request);
+        PendingReply<Response> answered = new PendingReply<>(requested::cancel);
+        requested.whenDone(outcome -> answered.succeed(
                 switch (outcome) {
                     case Outcome.Success<Response> success -> success.value();
-                    case Outcome.Failure<Response> failure -> StatusMapping.answer(failure.cause());
+                    case Outcome.Failure<Response> failure -> StatusMapping.response(failure.cause());
                 }));
         return answered;
     }

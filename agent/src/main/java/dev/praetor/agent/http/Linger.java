@@ -22,14 +22,14 @@ import java.util.concurrent.TimeUnit;
 @SuppressWarnings("FutureReturnValueIgnored") // nothing waits for the channel to close
 final class Linger {
     /** The time a client has to finish sending its request and read the response. */
-    static final Duration LONGEST = Duration.ofSeconds(5);
+    static final Duration MAX_DURATION = Duration.ofSeconds(5);
 
     private Linger() {}
 
     /** Sends a raw response and closes the connection. The connection's handlers receive no more input. */
-    static void afterAnswer(Channel channel, byte[] answer) {
+    static void afterResponse(Channel channel, byte[] response) {
         channel.pipeline().addFirst(new Discard());
-        channel.writeAndFlush(Unpooled.wrappedBuffer(answer)).addListener(_ -> begin(channel));
+        channel.writeAndFlush(Unpooled.wrappedBuffer(response)).addListener(_ -> begin(channel));
     }
 
     /**
@@ -48,7 +48,7 @@ final class Linger {
             tls.closeOutbound();
         }
         Future<?> deadline =
-                channel.eventLoop().schedule(() -> channel.close(), LONGEST.toMillis(), TimeUnit.MILLISECONDS);
+                channel.eventLoop().schedule(() -> channel.close(), MAX_DURATION.toMillis(), TimeUnit.MILLISECONDS);
         channel.closeFuture().addListener(_ -> deadline.cancel(false));
     }
 

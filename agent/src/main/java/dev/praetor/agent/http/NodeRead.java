@@ -3,8 +3,8 @@ package dev.praetor.agent.http;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcResponse;
 import java.util.function.BiFunction;
 
 /**
@@ -20,7 +20,7 @@ public record NodeRead<R>(
     @Override
     public Reply<Response> handle(Request request) {
         CommonParameters common = api.parameters();
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         String node = request.requiredArgument("Missing node name");
         boolean merge = request.parameters().has("merge-central-config");

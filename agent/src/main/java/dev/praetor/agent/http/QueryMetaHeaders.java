@@ -4,8 +4,8 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.RpcException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -51,8 +51,8 @@ public final class QueryMetaHeaders {
      * client only if it accepts gzip, which delays the status line.
      */
     public static Response missing(Request request, QueryMeta meta) {
-        Response answer = new Response(404, null, List.of(), new byte[0]);
-        return Gzip.isAccepted(request.header("Accept-Encoding")) ? answer.with(headers(meta)) : answer;
+        Response response = new Response(404, null, List.of(), new byte[0]);
+        return Gzip.isAccepted(request.header("Accept-Encoding")) ? response.with(headers(meta)) : response;
     }
 
     private static Response.Header consistency(QueryOptions options) {
@@ -75,8 +75,8 @@ public final class QueryMetaHeaders {
      *
      * @param hidden whether ACLs filtered out any results
      */
-    public static Response filtered(Response answer, Permissions rights, boolean hidden) {
-        return hidden && rights.isNamed() ? answer.with(List.of(FILTERED)) : answer;
+    public static Response filtered(Response response, Permissions permissions, boolean hidden) {
+        return hidden && permissions.hasToken() ? response.with(List.of(FILTERED)) : response;
     }
 
     private static Response.Header index(QueryMeta meta) {
@@ -108,7 +108,7 @@ public final class QueryMetaHeaders {
 
         private static Outcome<Response> withMeta(Outcome<Response> outcome) {
             if (outcome instanceof Outcome.Failure<Response>(RpcException cause)) {
-                return new Outcome.Success<>(StatusMapping.answer(cause).with(FAILED));
+                return new Outcome.Success<>(StatusMapping.response(cause).with(FAILED));
             }
             return outcome;
         }

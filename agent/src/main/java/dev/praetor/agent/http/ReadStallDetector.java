@@ -10,11 +10,11 @@ import java.util.function.BooleanSupplier;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the task is not needed once the loop shuts down
 final class ReadStallDetector {
-    static final long PATIENCE_SECONDS = 30;
+    static final long TIMEOUT_SECONDS = 30;
 
     private final EventLoop loop;
     private final BooleanSupplier unfinished;
-    private final Runnable giveUp;
+    private final Runnable abandon;
     private boolean active;
     private long received;
 
@@ -22,12 +22,12 @@ final class ReadStallDetector {
      * Creates a watch.
      *
      * @param unfinished whether the connection is waiting for the rest of a large request
-     * @param giveUp called when no byte has arrived for {@link #PATIENCE_SECONDS}
+     * @param abandon called when no byte has arrived for {@link #TIMEOUT_SECONDS}
      */
-    ReadStallDetector(EventLoop loop, BooleanSupplier unfinished, Runnable giveUp) {
+    ReadStallDetector(EventLoop loop, BooleanSupplier unfinished, Runnable abandon) {
         this.loop = loop;
         this.unfinished = unfinished;
-        this.giveUp = giveUp;
+        this.abandon = abandon;
     }
 
     void received(int bytes) {
@@ -44,14 +44,14 @@ final class ReadStallDetector {
 
     private void checkLater() {
         long before = received;
-        loop.schedule(() -> check(before), PATIENCE_SECONDS, TimeUnit.SECONDS);
+        loop.schedule(() -> check(before), TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     private void check(long before) {
         if (!unfinished.getAsBoolean()) {
             active = false;
         } else if (received == before) {
-            giveUp.run();
+            abandon.run();
         } else {
             checkLater();
         }

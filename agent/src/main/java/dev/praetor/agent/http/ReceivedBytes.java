@@ -34,7 +34,7 @@ final class ReceivedBytes {
     }
 
     /** Releases the buffer if it has been fully read. */
-    void tidy() {
+    void compact() {
         if (bytes != null && !bytes.isReadable()) {
             release();
         }

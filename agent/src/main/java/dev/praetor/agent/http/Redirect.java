@@ -8,14 +8,14 @@ final class Redirect {
     private Redirect() {}
 
     static EncodedResponse temporary(String method, String location) {
-        return answer(307, "Temporary Redirect", method, location, EncodedResponse.Scope.BARE);
+        return response(307, "Temporary Redirect", method, location, EncodedResponse.Scope.BARE);
     }
 
     static EncodedResponse permanent(String method, String location) {
-        return answer(301, "Moved Permanently", method, location, EncodedResponse.Scope.OUTSIDE);
+        return response(301, "Moved Permanently", method, location, EncodedResponse.Scope.OUTSIDE);
     }
 
-    private static EncodedResponse answer(
+    private static EncodedResponse response(
             int status, String reason, String method, String location, EncodedResponse.Scope scope) {
         String ascii = escapeBeyondAscii(location);
         List<Response.Header> headers = List.of(new Response.Header("Location", ascii));

@@ -45,7 +45,7 @@ record Rejection(byte[] bytes) {
                 + text);
     }
 
-    private static Rejection ofBytes(String answer) {
-        return new Rejection(answer.getBytes(StandardCharsets.US_ASCII));
+    private static Rejection ofBytes(String response) {
+        return new Rejection(response.getBytes(StandardCharsets.US_ASCII));
     }
 }

@@ -11,10 +11,10 @@ public interface RequestObserver {
      * @param query the raw query, or an empty string; may contain a token
      * @param nanoseconds the time from receiving the whole request until the response was ready, including blocking
      */
-    void answered(Request request, String pattern, String escapedPath, String query, long nanoseconds);
+    void responded(Request request, String pattern, String escapedPath, String query, long nanoseconds);
 
     /**
-     * Called before {@link #answered} if the request failed.
+     * Called before {@link #responded} if the request failed.
      *
      * @param error the response body
      */

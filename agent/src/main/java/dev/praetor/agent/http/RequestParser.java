@@ -57,7 +57,7 @@ final class RequestParser {
     private int scanned;
     private boolean withinRequest;
     private @Nullable RequestHead head;
-    private Rejection refusal = Rejection.BAD_REQUEST;
+    private Rejection rejection = Rejection.BAD_REQUEST;
     private String problem = "";
     private long remaining;
     private long received;
@@ -75,13 +75,13 @@ final class RequestParser {
 
     RequestHead head() {
         if (head == null) {
-            throw new IllegalStateException("no head has been read");
+            throw new IllegalStateException("the request head has not been read");
         }
         return head;
     }
 
-    Rejection refusal() {
-        return refusal;
+    Rejection rejection() {
+        return rejection;
     }
 
     /** Returns Go's error message for the malformed body. */
@@ -176,14 +176,14 @@ final class RequestParser {
             if (in.isReadable() && in.getByte(start) == TLS_HANDSHAKE) {
                 // The client would wait for a handshake until it times out. The error tells it that this port is not
                 // TLS.
-                return refused(Rejection.BAD_REQUEST);
+                return rejected(Rejection.BAD_REQUEST);
             }
             scanned = in.readableBytes();
-            return scanned > maxHeadBytes ? refused(Rejection.HEADERS_TOO_LARGE) : Step.MORE;
+            return scanned > maxHeadBytes ? rejected(Rejection.HEADERS_TOO_LARGE) : Step.MORE;
         }
         scanned = 0;
         if (end - start > maxHeadBytes) {
-            return refused(Rejection.HEADERS_TOO_LARGE);
+            return rejected(Rejection.HEADERS_TOO_LARGE);
         }
         byte[] bytes = new byte[end - start];
         in.readBytes(bytes);
@@ -193,12 +193,12 @@ final class RequestParser {
                 withinRequest = accepted.head().hasBody();
                 yield Step.HEAD;
             }
-            case HeadParser.Result.Refused refused -> refused(refused.refusal());
+            case HeadParser.Result.Refused refused -> rejected(refused.rejection());
         };
     }
 
-    private Step refused(Rejection why) {
-        refusal = why;
+    private Step rejected(Rejection reason) {
+        rejection = reason;
         withinRequest = true;
         return Step.REFUSED;
     }
@@ -240,8 +240,8 @@ final class RequestParser {
         if (keep && count > 0) {
             int needed = filled + count;
             if (needed > body.length) {
-                long most = head().contentLength() >= 0 ? head().contentLength() : Math.max(limit, needed);
-                body = Arrays.copyOf(body, (int) Math.min(most, Math.max(needed, body.length * 2L)));
+                long max = head().contentLength() >= 0 ? head().contentLength() : Math.max(limit, needed);
+                body = Arrays.copyOf(body, (int) Math.min(max, Math.max(needed, body.length * 2L)));
             }
             in.readBytes(body, filled, count);
             filled = needed;
@@ -320,8 +320,8 @@ final class RequestParser {
         return line.isEmpty() ? completed() : null;
     }
 
-    private Step broken(String why) {
-        problem = why;
+    private Step broken(String reason) {
+        problem = reason;
         return Step.BROKEN;
     }
 

@@ -1,7 +1,7 @@
 package dev.praetor.agent.http;
 
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Encodings;
+import dev.praetor.protocol.Encodings;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -37,20 +37,20 @@ final class ResponseSender {
     }
 
     /** Writes the response head and prepares to send the body as the channel becomes writable. */
-    void send(RequestHead head, EncodedResponse answer, boolean keepAlive) {
+    void send(RequestHead head, EncodedResponse response, boolean keepAlive) {
         boolean withBody = !head.method().equals("HEAD");
         channel.write(
                 loop.writer()
                         .write(
                                 channel.alloc(),
                                 head,
-                                answer,
+                                response,
                                 keepAlive,
                                 edge.clock().wallMillis(),
                                 withBody),
                 channel.voidPromise());
-        if (withBody && answer.body().length > ResponseWriter.INLINE_BODY) {
-            body = new BodySender(answer.body(), loop.sharedBody().of(answer.body(), channel.alloc()));
+        if (withBody && response.body().length > ResponseWriter.INLINE_BODY) {
+            body = new BodySender(response.body(), loop.sharedBody().of(response.body(), channel.alloc()));
         }
     }
 

@@ -16,7 +16,7 @@ final class ResponseWriter {
     static final int INLINE_BODY = 32 * 1024;
 
     /** The initial capacity for a response head, in characters; enough for most responses. */
-    private static final int USUAL_HEAD = 384;
+    private static final int TYPICAL_HEAD_BYTES = 384;
 
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern(
                     "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ROOT)
@@ -63,44 +63,44 @@ final class ResponseWriter {
     ByteBuf write(
             ByteBufAllocator allocator,
             RequestHead request,
-            EncodedResponse answer,
+            EncodedResponse response,
             boolean keepAlive,
             long wallMillis,
             boolean withBody) {
         prepare();
-        byte[] body = answer.body();
+        byte[] body = response.body();
         boolean inline = withBody && body.length <= INLINE_BODY;
         // Build a string first, because direct buffers copy text one character at a time.
-        byte[] head = head(request, answer, keepAlive, wallMillis).getBytes(StandardCharsets.ISO_8859_1);
+        byte[] head = head(request, response, keepAlive, wallMillis).getBytes(StandardCharsets.ISO_8859_1);
         ByteBuf out =
                 allocator.directBuffer(head.length + (inline ? body.length : 0)).writeBytes(head);
         return inline ? out.writeBytes(body) : out;
     }
 
-    private String head(RequestHead request, EncodedResponse answer, boolean keepAlive, long wallMillis) {
-        StringBuilder out = new StringBuilder(USUAL_HEAD);
-        out.append(request.http10() ? "HTTP/1.0 " : "HTTP/1.1 ").append(StatusLine.of(answer.status()));
-        if (answer.contentType() != null) {
-            header(out, "Content-Type", answer.contentType());
+    private String head(RequestHead request, EncodedResponse response, boolean keepAlive, long wallMillis) {
+        StringBuilder out = new StringBuilder(TYPICAL_HEAD_BYTES);
+        out.append(request.http10() ? "HTTP/1.0 " : "HTTP/1.1 ").append(StatusLine.of(response.status()));
+        if (response.contentType() != null) {
+            header(out, "Content-Type", response.contentType());
         }
-        if (answer.scope() == EncodedResponse.Scope.ENDPOINT) {
+        if (response.scope() == EncodedResponse.Scope.ENDPOINT) {
             out.append(endpointHeaders);
         }
-        if (answer.scope() != EncodedResponse.Scope.BARE) {
-            writeConfigured(out, answer);
+        if (response.scope() != EncodedResponse.Scope.BARE) {
+            writeConfigured(out, response);
         }
-        if (answer.compressed()) {
+        if (response.compressed()) {
             header(out, "Content-Encoding", "gzip");
         }
-        for (Response.Header header : answer.headers()) {
+        for (Response.Header header : response.headers()) {
             header(out, header.name(), header.value());
         }
-        if (ownDate || answer.scope() == EncodedResponse.Scope.BARE) {
+        if (ownDate || response.scope() == EncodedResponse.Scope.BARE) {
             out.append(date(wallMillis));
         }
-        if (answer.stream() == null && answer.status() != 304) {
-            header(out, "Content-Length", Integer.toString(answer.body().length));
-        } else if (answer.stream() != null && !request.http10()) {
+        if (response.stream() == null && response.status() != 304) {
+            header(out, "Content-Length", Integer.toString(response.body().length));
+        } else if (response.stream() != null && !request.http10()) {
             header(out, "Transfer-Encoding", "chunked");
         }
         if (keepAlive == request.http10()) {
@@ -110,22 +110,22 @@ final class ResponseWriter {
     }
 
     /** Writes the configured headers, except those that the response sets itself. */
-    private void writeConfigured(StringBuilder out, EncodedResponse answer) {
+    private void writeConfigured(StringBuilder out, EncodedResponse response) {
         for (Response.Header header : configured) {
-            if (!isSet(answer, header.name())) {
+            if (!isSet(response, header.name())) {
                 header(out, header.name(), header.value());
             }
         }
     }
 
-    private static boolean isSet(EncodedResponse answer, String name) {
+    private static boolean isSet(EncodedResponse response, String name) {
         if (name.equals("Content-Type")) {
-            return answer.contentType() != null;
+            return response.contentType() != null;
         }
         if (name.equals(POLICY)) {
-            return answer.scope() == EncodedResponse.Scope.ENDPOINT;
+            return response.scope() == EncodedResponse.Scope.ENDPOINT;
         }
-        for (Response.Header own : answer.headers()) {
+        for (Response.Header own : response.headers()) {
             // Consul appends X-Consul-Reason instead of replacing it.
             if (own.name().equalsIgnoreCase(name) && !name.equals("X-Consul-Reason")) {
                 return true;

@@ -23,7 +23,7 @@ final class SiteGuard {
     private SiteGuard() {}
 
     /** Returns the reason to reject a request, or {@code null} to allow it. */
-    static @Nullable String refusal(RequestHead head, InetSocketAddress remote, HttpSettings settings) {
+    static @Nullable String rejection(RequestHead head, InetSocketAddress remote, HttpSettings settings) {
         List<String> hosts = settings.hosts();
         String origin = isRead(head.method()) ? "" : orEmpty(head.headers().first("Origin"));
         if (hosts == null && origin.isEmpty()) {

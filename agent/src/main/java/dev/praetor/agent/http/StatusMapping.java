@@ -3,7 +3,7 @@ package dev.praetor.agent.http;
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.text.Excerpt;
 import dev.praetor.model.feature.FeatureErrors;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +16,7 @@ final class StatusMapping {
 
     private StatusMapping() {}
 
-    static Response answer(Throwable cause) {
+    static Response response(Throwable cause) {
         return switch (cause) {
             case HttpError error -> Response.text(error.status(), message(error));
             case RpcException error -> Response.text(status(message(error)), message(error));

@@ -36,6 +36,6 @@ public interface Streaming {
         void end();
 
         /** Aborts the connection, so that the client does not mistake a partial body for a complete one. */
-        void breakOff();
+        void abort();
     }
 }

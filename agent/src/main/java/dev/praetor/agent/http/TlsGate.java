@@ -109,9 +109,9 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void reject(ChannelHandlerContext context, byte[] answer) {
+    private void reject(ChannelHandlerContext context, byte[] response) {
         release();
-        Linger.afterAnswer(context.channel(), answer);
+        Linger.afterResponse(context.channel(), response);
     }
 
     /** Passes the buffered bytes to the next handler. */

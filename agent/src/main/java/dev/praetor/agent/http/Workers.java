@@ -2,7 +2,7 @@ package dev.praetor.agent.http;
 
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;

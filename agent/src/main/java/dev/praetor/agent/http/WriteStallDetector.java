@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // nothing waits for the channel to close
 final class WriteStallDetector extends ChannelOutboundHandlerAdapter {
-    static final long PATIENCE_SECONDS = 30;
+    static final long TIMEOUT_SECONDS = 30;
 
     private final Channel channel;
     /** The total bytes queued for the socket since this watch was created, sent or not. */
@@ -57,7 +57,7 @@ final class WriteStallDetector extends ChannelOutboundHandlerAdapter {
     }
 
     private void checkLater(long sentBefore) {
-        channel.eventLoop().schedule(() -> check(sentBefore), PATIENCE_SECONDS, TimeUnit.SECONDS);
+        channel.eventLoop().schedule(() -> check(sentBefore), TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     private void check(long sentBefore) {

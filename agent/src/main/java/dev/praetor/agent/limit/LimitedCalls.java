@@ -1,11 +1,11 @@
 package dev.praetor.agent.limit;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.protocol.AllMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.CallOrigin;
-import dev.praetor.server.route.AllMethods;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.RpcException;
 
 /** Rate limits RPCs on the server port before decoding their bodies. Thread-safe. */
 public record LimitedCalls(CallHandler handler, RpcRateLimiter limiter) implements CallHandler {

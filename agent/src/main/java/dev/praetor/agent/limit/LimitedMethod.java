@@ -7,7 +7,7 @@ import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.ServerMethods;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.server.route.RateClass;
+import dev.praetor.protocol.RateClass;
 import java.util.Map;
 
 /**

@@ -1,11 +1,11 @@
 package dev.praetor.agent.limit;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 
 /** Rate limits an agent's RPCs to its in-process server. Thread-safe. */
 public record LimitedRouter(Router router, RpcRateLimiter limiter) implements Router {

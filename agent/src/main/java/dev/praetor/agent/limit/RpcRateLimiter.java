@@ -4,7 +4,7 @@ import dev.praetor.agent.config.RequestLimits;
 import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.time.Clock;
-import dev.praetor.server.route.RateClass;
+import dev.praetor.protocol.RateClass;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;

@@ -11,7 +11,7 @@ public interface CheckRunners {
      * @param origin matters because script checks may be allowed only from config files
      */
     @Nullable
-    String refusal(CheckType type, Origin origin);
+    String rejection(CheckType type, Origin origin);
 
     /** Starts a check, replacing any check with the same ID. */
     void start(LocalCheck check);

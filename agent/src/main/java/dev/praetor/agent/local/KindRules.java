@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Validates a service's kind and mesh settings, with Consul's messages and order (http-api.md row 61). Pure. */
 public final class KindRules {
 
-    private static final int HIGHEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
     private static final Set<String> UPSTREAM_TYPES = Set.of("", "service", "prepared_query");
     private static final Set<String> PROTOCOLS = Set.of("", "http", "http2");
 
@@ -161,7 +161,7 @@ public final class KindRules {
             if (!ports.add(path.listenerPort())) {
                 violations.add("expose.paths: duplicate listener ports exposed");
             }
-            if (path.listenerPort() <= 0 || path.listenerPort() > HIGHEST_PORT) {
+            if (path.listenerPort() <= 0 || path.listenerPort() > MAX_PORT) {
                 violations.add("expose.paths: invalid listener port: " + path.listenerPort());
             }
             if (!PROTOCOLS.contains(path.protocol().toLowerCase(Locale.ROOT))) {

@@ -35,7 +35,7 @@ public record LocalCheck(
      * This registration in place of an existing check with the same ID, whose status and output it keeps until the next result (semantics.md 5.10).
      * {@code Status} in the definition applies only to a new check, or to one of another kind.
      */
-    LocalCheck inPlaceOf(@Nullable LocalCheck existing) {
+    LocalCheck replacing(@Nullable LocalCheck existing) {
         if (existing == null || (!type.status().isEmpty() && kind() != existing.kind())) {
             return this;
         }

@@ -44,7 +44,7 @@ public record LocalService(NodeService service, String token, Origin origin, Def
      *
      * @param before the previous service with the same ID, or {@code null}
      */
-    LocalService inPlaceOf(@Nullable LocalService before) {
+    LocalService replacing(@Nullable LocalService before) {
         if (before == null
                 || !before.service.enableTagOverride()
                 || !service.enableTagOverride()

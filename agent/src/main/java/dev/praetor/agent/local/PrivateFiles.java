@@ -42,7 +42,7 @@ public final class PrivateFiles {
     public static void write(Path file, byte[] content) throws IOException {
         Path directory = file.getParent();
         if (directory == null) {
-            throw new IOException("no directory in " + file);
+            throw new IOException("path has no parent directory: " + file);
         }
         Files.createDirectories(
                 directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));

@@ -85,7 +85,7 @@ record Reconfiguration(LocalSnapshot next, List<LocalCheck> changed, List<String
             for (LocalService service : services.values()) {
                 LocalService existing = before.service(service.id());
                 if (existing == null || !isSame(existing, service)) {
-                    next = next.with(service.inPlaceOf(existing));
+                    next = next.with(service.replacing(existing));
                     stored.add(new StoreChange.DropService(service.id()));
                 }
             }
@@ -103,25 +103,25 @@ record Reconfiguration(LocalSnapshot next, List<LocalCheck> changed, List<String
                 if (existing != null && isSame(existing, check)) {
                     continue;
                 }
-                LocalCheck begun = check.inPlaceOf(existing);
-                next = next.with(begun);
-                changed.add(begun);
+                LocalCheck started = check.replacing(existing);
+                next = next.with(started);
+                changed.add(started);
                 stored.add(new StoreChange.DropCheck(check.id()));
             }
             return new Reconfiguration(next, changed, stopped, stored);
         }
 
-        private static boolean isSame(LocalService existing, LocalService wanted) {
-            return existing.origin() == wanted.origin()
-                    && existing.token().equals(wanted.token())
-                    && existing.definition().equals(wanted.definition());
+        private static boolean isSame(LocalService existing, LocalService expected) {
+            return existing.origin() == expected.origin()
+                    && existing.token().equals(expected.token())
+                    && existing.definition().equals(expected.definition());
         }
 
-        private static boolean isSame(LocalCheck existing, LocalCheck wanted) {
-            return existing.origin() == wanted.origin()
-                    && existing.token().equals(wanted.token())
-                    && existing.type().equals(wanted.type())
-                    && withoutResult(existing.check()).equals(withoutResult(wanted.check()));
+        private static boolean isSame(LocalCheck existing, LocalCheck expected) {
+            return existing.origin() == expected.origin()
+                    && existing.token().equals(expected.token())
+                    && existing.type().equals(expected.type())
+                    && withoutResult(existing.check()).equals(withoutResult(expected.check()));
         }
 
         private static HealthCheck withoutResult(HealthCheck check) {

@@ -56,13 +56,13 @@ public final class Registrar {
             ServiceDefinition definition, String token, Origin origin, boolean replaceExistingChecks) {
         List<CheckType> types = definition.allChecks();
         for (CheckType type : types) {
-            refuse(runners.refusal(type, origin));
+            reject(runners.rejection(type, origin));
         }
         NodeService service = Conversions.service(definition);
         List<StoreChange> changes = new ArrayList<>();
         synchronized (this) {
             LocalSnapshot before = state.snapshot();
-            LocalService local = new LocalService(service, token, origin).inPlaceOf(before.service(service.id()));
+            LocalService local = new LocalService(service, token, origin).replacing(before.service(service.id()));
             List<LocalCheck> checks = new ArrayList<>();
             for (int index = 0; index < types.size(); index++) {
                 CheckType type = types.get(index);
@@ -107,7 +107,7 @@ public final class Registrar {
                 }
                 service = local.service();
             }
-            refuse(runners.refusal(type, origin));
+            reject(runners.rejection(type, origin));
             HealthCheck check = Conversions.check(node.name(), definition, service, origin);
             LocalCheck local = new LocalCheck(check, type, token, origin, null);
             state.update(snapshot -> withKeptResult(snapshot, local));
@@ -233,7 +233,7 @@ public final class Registrar {
     public Reply<Done> reconfigure(List<ServiceDefinition> services, List<CheckDefinition> checks) {
         List<StoreChange> changes = new ArrayList<>();
         synchronized (this) {
-            refuse(services, checks);
+            reject(services, checks);
             LocalSnapshot before = state.snapshot();
             List<Reconfiguration> computed = new ArrayList<>();
             state.update(snapshot -> {
@@ -260,10 +260,10 @@ public final class Registrar {
                 .forEach(service -> times.registered(service.id()));
     }
 
-    private void refuse(List<ServiceDefinition> services, List<CheckDefinition> checks) {
+    private void reject(List<ServiceDefinition> services, List<CheckDefinition> checks) {
         Set<String> ids = new LinkedHashSet<>();
         for (ServiceDefinition service : services) {
-            String reason = service.name().isEmpty() ? "Service name missing" : refusal(service.allChecks());
+            String reason = service.name().isEmpty() ? "Service name missing" : rejection(service.allChecks());
             if (reason != null) {
                 throw new ConfiguredDefinitionException("Failed reloading services: Failed to register service "
                         + GoQuote.quote(service.name()) + ": " + reason);
@@ -274,7 +274,7 @@ public final class Registrar {
                 .filter(each -> each.origin() == Origin.API)
                 .forEach(each -> ids.add(each.id()));
         for (CheckDefinition check : checks) {
-            String reason = refusal(List.of(check.type()));
+            String reason = rejection(List.of(check.type()));
             if (!check.serviceId().isEmpty() && !ids.contains(check.serviceId())) {
                 reason = new UnknownServiceException(check.serviceId()).getMessage();
             } else if (check.effectiveId().isEmpty()) {
@@ -287,9 +287,9 @@ public final class Registrar {
         }
     }
 
-    private @Nullable String refusal(List<CheckType> types) {
+    private @Nullable String rejection(List<CheckType> types) {
         return types.stream()
-                .map(type -> runners.refusal(type, Origin.CONFIG))
+                .map(type -> runners.rejection(type, Origin.CONFIG))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
@@ -315,17 +315,17 @@ public final class Registrar {
     }
 
     private static LocalSnapshot withKeptResult(LocalSnapshot snapshot, LocalCheck check) {
-        return snapshot.with(check.inPlaceOf(snapshot.check(check.id())));
+        return snapshot.with(check.replacing(snapshot.check(check.id())));
     }
 
-    private static List<String> notAmong(List<LocalCheck> wanted, List<LocalCheck> existing) {
+    private static List<String> notAmong(List<LocalCheck> expected, List<LocalCheck> existing) {
         Set<String> ids = new LinkedHashSet<>();
         existing.forEach(check -> ids.add(check.id()));
-        wanted.forEach(check -> ids.remove(check.id()));
+        expected.forEach(check -> ids.remove(check.id()));
         return List.copyOf(ids);
     }
 
-    private static void refuse(@Nullable String reason) {
+    private static void reject(@Nullable String reason) {
         if (reason != null) {
             throw new DefinitionRejectedException(reason);
         }

@@ -45,9 +45,9 @@ final class Restoration {
                 outdated.add(new StoreChange.DropCheck(check.id()));
                 continue;
             }
-            LocalCheck begun = begun(check);
-            restored.add(begun);
-            next = next.with(begun);
+            LocalCheck started = begun(check);
+            restored.add(started);
+            next = next.with(started);
         }
         return next;
     }

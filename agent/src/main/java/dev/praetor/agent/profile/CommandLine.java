@@ -14,9 +14,9 @@ final class CommandLine implements Handler {
 
     private static final Path FILE = Path.of("/proc/self/cmdline");
 
-    private final Work work;
+    private final ProfileExecutor work;
 
-    CommandLine(Work work) {
+    CommandLine(ProfileExecutor work) {
         this.work = work;
     }
 

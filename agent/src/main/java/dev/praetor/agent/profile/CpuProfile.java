@@ -13,28 +13,29 @@ final class CpuProfile implements Handler {
 
     private static final long DEFAULT_SECONDS = 30;
 
-    private final Work work;
+    private final ProfileExecutor work;
     private final Clock clock;
     private final AtomicBoolean busy = new AtomicBoolean();
 
-    CpuProfile(Work work, Clock clock) {
+    CpuProfile(ProfileExecutor work, Clock clock) {
         this.work = work;
         this.clock = clock;
     }
 
     @Override
     public Reply<Response> handle(Request request) {
-        long asked = Pages.number(request, "seconds");
-        Duration time = Duration.ofSeconds(asked == 0 ? DEFAULT_SECONDS : asked);
+        long requested = Pages.number(request, "seconds");
+        Duration time = Duration.ofSeconds(requested == 0 ? DEFAULT_SECONDS : requested);
         if (!busy.compareAndSet(false, true)) {
             return Reply.of(Pages.error(500, "Could not enable CPU profiling: cpu profiling already in use"));
         }
         return RunningProfile.begin(
                 work,
                 time,
-                () -> Recorded.PROCESSOR.start(),
+                () -> RecordedEventType.PROCESSOR.start(),
                 recording -> Pages.file(
-                        "profile", Recorded.PROCESSOR.profile(recording).encode(clock.wallMillis(), time)),
+                        "profile",
+                        RecordedEventType.PROCESSOR.profile(recording).encode(clock.wallMillis(), time)),
                 () -> busy.set(false));
     }
 }

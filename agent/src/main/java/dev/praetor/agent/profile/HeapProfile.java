@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import javax.management.JMException;
 import javax.management.ObjectName;
 
-/** The live objects of the heap by class. Stateless. */
+/** The live heap objects by class. Stateless. */
 final class HeapProfile {
 
     /** {@code   12:   3456   78900  java.lang.String (java.base@25)} as the JVM writes it. */

@@ -15,13 +15,11 @@ final class IndexPage {
         all.put("allocs", "heap objects by class; with seconds, allocation sites during that time");
         all.put("block", "with seconds: lock contention during that time");
         all.put("cmdline", "the command line of this process");
-        all.put(
-                "goroutine",
-                "stacks of all platform threads; debug=2 shows virtual threads too, in the JVM's own form");
-        all.put("heap", "live objects of the heap by class, after a garbage collection");
+        all.put("goroutine", "stacks of all platform threads; debug=2 shows virtual threads too, in the JVM's format");
+        all.put("heap", "live heap objects by class, after a garbage collection");
         all.put("mutex", "with seconds: lock contention during that time");
         all.put("profile", "CPU time by stack, over the given seconds (default 30)");
-        all.put("symbol", "always one symbol: addresses mean nothing in a JVM");
+        all.put("symbol", "always one symbol, because JVM code has no fixed addresses");
         all.put("threadcreate", "platform threads by name");
         all.put("trace", "a Java Flight Recorder recording over the given seconds, for jfr or JDK Mission Control");
         return all;
@@ -34,7 +32,7 @@ final class IndexPage {
             <title>/debug/pprof/</title>
             </head>
             <body>
-            <p>Profiles of this process. With debug=1 they are text.</p>
+            <p>Profiles of this process. Add debug=1 for text output.</p>
             <table>
             """);
         PROFILES.forEach((name, about) -> out.append("<tr><td><a href='")

@@ -20,10 +20,10 @@ final class NamedProfiles implements Handler {
     private static final String BLOCK = "--- contention:\ncycles/second=1000000000\n";
     private static final String MUTEX = "--- mutex:\ncycles/second=1000000000\nsampling period=0\n";
 
-    private final Work work;
+    private final ProfileExecutor work;
     private final Clock clock;
 
-    NamedProfiles(Work work, Clock clock) {
+    NamedProfiles(ProfileExecutor work, Clock clock) {
         this.work = work;
         this.clock = clock;
     }
@@ -37,7 +37,11 @@ final class NamedProfiles implements Handler {
             case "heap" ->
                 debug > 0
                         ? text(request, HeapProfile::text)
-                        : recorded(request, name, () -> HeapProfile.take(ProfileKind.HEAP), () -> Recorded.ALLOCATIONS);
+                        : recorded(
+                                request,
+                                name,
+                                () -> HeapProfile.take(ProfileKind.HEAP),
+                                () -> RecordedEventType.ALLOCATIONS);
             case "allocs" ->
                 debug > 0
                         ? text(request, HeapProfile::text)
@@ -45,7 +49,7 @@ final class NamedProfiles implements Handler {
                                 request,
                                 name,
                                 () -> HeapProfile.take(ProfileKind.ALLOCATIONS),
-                                () -> Recorded.ALLOCATIONS);
+                                () -> RecordedEventType.ALLOCATIONS);
             case "block" -> contention(request, name, BLOCK, debug);
             case "mutex" -> contention(request, name, MUTEX, debug);
             case "goroutine" ->
@@ -58,23 +62,24 @@ final class NamedProfiles implements Handler {
     private Reply<Response> contention(Request request, String name, String text, long debug) {
         return debug > 0
                 ? text(request, () -> text)
-                : recorded(request, name, () -> new Profile(ProfileKind.CONTENTION), () -> Recorded.CONTENTION);
+                : recorded(
+                        request, name, () -> new Profile(ProfileKind.CONTENTION), () -> RecordedEventType.CONTENTION);
     }
 
     private Reply<Response> text(Request request, Callable<String> text) {
-        Response refusal = refusal(request);
-        return refusal == null ? work.now(() -> Pages.text(text.call())) : Reply.of(refusal);
+        Response rejection = rejection(request);
+        return rejection == null ? work.now(() -> Pages.text(text.call())) : Reply.of(rejection);
     }
 
     /** Returns a current profile or, with {@code seconds}, a recording that starts now. */
     private Reply<Response> recorded(
-            Request request, String name, Supplier<Profile> moment, Supplier<Recorded> recorded) {
-        if (isOfAMoment(request)) {
-            return work.now(() -> file(name, moment.get(), Duration.ZERO));
+            Request request, String name, Supplier<Profile> instant, Supplier<RecordedEventType> recorded) {
+        if (isTransient(request)) {
+            return work.now(() -> file(name, instant.get(), Duration.ZERO));
         }
-        Response refusal = refusal(request);
-        if (refusal != null) {
-            return Reply.of(refusal);
+        Response rejection = rejection(request);
+        if (rejection != null) {
+            return Reply.of(rejection);
         }
         Duration time = Duration.ofSeconds(Pages.number(request, "seconds"));
         return RunningProfile.begin(
@@ -89,32 +94,32 @@ final class NamedProfiles implements Handler {
      * Returns a profile of counts. With {@code seconds} it is taken at the end of the period, because threads rarely
      * change.
      */
-    private Reply<Response> counted(Request request, String name, Supplier<Profile> moment, long debug) {
+    private Reply<Response> counted(Request request, String name, Supplier<Profile> instant, long debug) {
         if (debug > 0) {
-            return text(request, () -> ThreadProfile.text(name, moment.get()));
+            return text(request, () -> ThreadProfile.text(name, instant.get()));
         }
-        if (isOfAMoment(request)) {
-            return work.now(() -> file(name, moment.get(), Duration.ZERO));
+        if (isTransient(request)) {
+            return work.now(() -> file(name, instant.get(), Duration.ZERO));
         }
-        Response refusal = refusal(request);
-        if (refusal != null) {
-            return Reply.of(refusal);
+        Response rejection = rejection(request);
+        if (rejection != null) {
+            return Reply.of(rejection);
         }
         Duration time = Duration.ofSeconds(Pages.number(request, "seconds"));
-        return work.after(time, () -> file(name + "-delta", moment.get(), time));
+        return work.after(time, () -> file(name + "-delta", instant.get(), time));
     }
 
     private Response file(String name, Profile profile, Duration time) {
         return Pages.file(name, profile.encode(clock.wallMillis(), time));
     }
 
-    private static boolean isOfAMoment(Request request) {
+    private static boolean isTransient(Request request) {
         return request.parameters().text("seconds").isEmpty();
     }
 
     /** Validates {@code seconds} and returns the error response, or {@code null}. */
-    private static @Nullable Response refusal(Request request) {
-        if (isOfAMoment(request)) {
+    private static @Nullable Response rejection(Request request) {
+        if (isTransient(request)) {
             return null;
         }
         if (Pages.number(request, "seconds") == 0) {

@@ -34,7 +34,7 @@ public final class ProfileRoutes {
      */
     public static void register(
             Routes routes, BooleanSupplier enabled, AclGuard guard, Executor blocking, Timers timers, Clock clock) {
-        Work work = new Work(blocking, timers);
+        ProfileExecutor work = new ProfileExecutor(blocking, timers);
         add(routes, enabled, guard, "", new NamedProfiles(work, clock));
         add(routes, enabled, guard, "cmdline", new CommandLine(work));
         add(routes, enabled, guard, "profile", new CpuProfile(work, clock));
@@ -46,13 +46,13 @@ public final class ProfileRoutes {
         routes.debug(
                 ROOT + name,
                 guard.isOff()
-                        ? request -> enabled.getAsBoolean() ? handler.handle(request) : Reply.of(refusal(404, null))
+                        ? request -> enabled.getAsBoolean() ? handler.handle(request) : Reply.of(rejection(404, null))
                         : request -> guard.permits(request, Resource.OPERATOR, Access.READ)
                                 .then(permitted ->
-                                        permitted ? handler.handle(request) : Reply.of(refusal(403, Response.TEXT))));
+                                        permitted ? handler.handle(request) : Reply.of(rejection(403, Response.TEXT))));
     }
 
-    private static Response refusal(int status, @Nullable String type) {
+    private static Response rejection(int status, @Nullable String type) {
         return new Response(status, type, List.of(new Response.Header("Vary", "Accept-Encoding")), new byte[0]);
     }
 }

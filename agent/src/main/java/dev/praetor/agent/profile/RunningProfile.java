@@ -20,7 +20,7 @@ final class RunningProfile {
         Response of(FlightRecording recording) throws Exception;
     }
 
-    private final Work work;
+    private final ProfileExecutor work;
     private final Duration time;
     private final Supplier<FlightRecording> begin;
     private final Result result;
@@ -30,7 +30,8 @@ final class RunningProfile {
     private Timers.@Nullable Timeout timeout;
     private boolean claimed;
 
-    private RunningProfile(Work work, Duration time, Supplier<FlightRecording> begin, Result result, Runnable ended) {
+    private RunningProfile(
+            ProfileExecutor work, Duration time, Supplier<FlightRecording> begin, Result result, Runnable ended) {
         this.work = work;
         this.time = time;
         this.begin = begin;
@@ -45,7 +46,7 @@ final class RunningProfile {
      * @param ended called once, when another profile may start
      */
     static Reply<Response> begin(
-            Work work, Duration time, Supplier<FlightRecording> begin, Result result, Runnable ended) {
+            ProfileExecutor work, Duration time, Supplier<FlightRecording> begin, Result result, Runnable ended) {
         RunningProfile running = new RunningProfile(work, time, begin, result, ended);
         work.blocking().execute(running::start);
         return running.reply;
@@ -78,7 +79,7 @@ final class RunningProfile {
             return;
         }
         try {
-            Work.complete(reply, () -> result.of(done));
+            ProfileExecutor.complete(reply, () -> result.of(done));
         } finally {
             ended.run();
         }

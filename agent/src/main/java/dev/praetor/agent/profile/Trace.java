@@ -16,10 +16,10 @@ final class Trace implements Handler {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final Work work;
+    private final ProfileExecutor work;
     private final AtomicBoolean busy = new AtomicBoolean();
 
-    Trace(Work work) {
+    Trace(ProfileExecutor work) {
         this.work = work;
     }
 
@@ -34,13 +34,13 @@ final class Trace implements Handler {
     }
 
     private static Duration time(String seconds) {
-        double asked;
+        double requested;
         try {
-            asked = Double.parseDouble(seconds);
+            requested = Double.parseDouble(seconds);
         } catch (NumberFormatException none) {
-            asked = 0;
+            requested = 0;
         }
-        double bounded = asked > 0 ? Math.min(asked, Pages.MAXIMUM_SECONDS) : 1;
+        double bounded = requested > 0 ? Math.min(requested, Pages.MAXIMUM_SECONDS) : 1;
         return Duration.ofNanos((long) (bounded * NANOS_PER_SECOND));
     }
 

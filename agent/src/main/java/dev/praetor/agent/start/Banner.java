@@ -7,13 +7,13 @@ import dev.praetor.base.Build;
 import dev.praetor.base.Version;
 
 /** The banner that the agent prints before its log (cli.md section 1.5). */
-final class Banner {
+public final class Banner {
 
     private static final int KEY_WIDTH = 22;
 
     private Banner() {}
 
-    static String of(RuntimeConfig config, String nodeId) {
+    public static String of(RuntimeConfig config, String nodeId) {
         NetworkConfig network = config.network();
         NetworkConfig.Ports ports = network.ports();
         boolean server = config.node().server();

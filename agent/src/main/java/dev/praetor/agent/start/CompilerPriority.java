@@ -14,14 +14,14 @@ import org.slf4j.LoggerFactory;
  * in idle time. C1 keeps its priority, because methods are interpreted until it compiles them. The JVM's own option
  * would lower both. Linux only. Stateless.
  */
-final class CompilerPriority {
+public final class CompilerPriority {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
     /** The system property with the increment for the compiler's nice value. The launcher sets it for servers. */
     private static final String PROPERTY = "praetor.compiler.nice";
 
-    private static final int HIGHEST_NICE = 19;
+    private static final int MAX_NICE = 19;
     private static final Path PROCESS = Path.of("/proc/self");
 
     /** The compiler thread name in {@code stat} files, which Linux truncates to 15 characters. */
@@ -33,8 +33,8 @@ final class CompilerPriority {
     private CompilerPriority() {}
 
     /** Lowers the priority in the background if the property is set. On failure the priority is unchanged. */
-    static void lower() {
-        int steps = Math.min(Integer.getInteger(PROPERTY, 0), HIGHEST_NICE);
+    public static void lower() {
+        int steps = Math.min(Integer.getInteger(PROPERTY, 0), MAX_NICE);
         if (steps > 0) {
             Thread.ofPlatform().name("compiler-priority").daemon().start(() -> lowerBy(steps));
         }
@@ -44,7 +44,7 @@ final class CompilerPriority {
         try {
             List<String> threads = compilerThreads();
             if (!threads.isEmpty()) {
-                renice(threads, Math.min(ownNice() + steps, HIGHEST_NICE));
+                renice(threads, Math.min(ownNice() + steps, MAX_NICE));
             }
         } catch (IOException failure) {
             log.atDebug().addKeyValue("error", failure.getMessage()).log("Could not lower the compiler priority");
@@ -93,7 +93,7 @@ final class CompilerPriority {
                 .start()
                 .waitFor();
         if (status != 0) {
-            throw new IOException(String.join(" ", command) + " ended with status " + status);
+            throw new IOException(String.join(" ", command) + " exited with status " + status);
         }
     }
 }

@@ -25,18 +25,18 @@ public final class DataDirectory {
 
     /** Opens the directory, creating it with owner-only permissions if needed. */
     public static DataDirectory open(Path directory) throws StartException {
-        make(directory.toAbsolutePath());
+        create(directory.toAbsolutePath());
         return new DataDirectory(directory);
     }
 
     /** Creates the directory and its parents. An error names the first that could not be created. */
-    private static void make(Path directory) throws StartException {
+    private static void create(Path directory) throws StartException {
         if (Files.isDirectory(directory)) {
             return;
         }
         Path parent = directory.getParent();
         if (parent != null) {
-            make(parent);
+            create(parent);
         }
         try {
             Files.createDirectory(
@@ -49,9 +49,9 @@ public final class DataDirectory {
     }
 
     /** Returns the configured node ID, or else the persisted ID, or else the generated ID. Persists the result. */
-    public String nodeId(String configured, String made) throws StartException {
+    public String nodeId(String configured, String created) throws StartException {
         return new NodeIdFile(directory.resolve("node-id"), Files.isDirectory(directory.resolve("consensus")))
-                .resolve(configured, made);
+                .resolve(configured, created);
     }
 
     /**

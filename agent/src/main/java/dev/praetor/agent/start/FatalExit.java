@@ -17,12 +17,13 @@ import org.slf4j.LoggerFactory;
  * @param later runs a task once an orderly shutdown has had enough time
  * @param halt stops the process at once, with the same status
  */
-record FatalExit(CompletableFuture<Ending> ending, Executor later, Runnable halt) implements FatalErrorHandler {
+public record FatalExit(CompletableFuture<ShutdownMode> ending, Executor later, Runnable halt)
+        implements FatalErrorHandler {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
     private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(30);
 
-    static FatalExit of(CompletableFuture<Ending> ending, Runnable halt) {
+    public static FatalExit of(CompletableFuture<ShutdownMode> ending, Runnable halt) {
         return new FatalExit(
                 ending,
                 task -> CompletableFuture.delayedExecutor(SHUTDOWN_LIMIT.toSeconds(), TimeUnit.SECONDS)
@@ -34,11 +35,11 @@ record FatalExit(CompletableFuture<Ending> ending, Executor later, Runnable halt
     public void fatal(String message, @Nullable Throwable cause) {
         if (cause instanceof JoinExhaustedException) {
             log.error(message);
-            ending.complete(Ending.now(1));
+            ending.complete(ShutdownMode.now(1));
             return;
         }
         log.atError().setCause(cause).log(message);
-        if (ending.complete(Ending.now(EXIT_STATUS))) {
+        if (ending.complete(ShutdownMode.now(EXIT_STATUS))) {
             // The shutdown may wait forever for the disk or thread that failed.
             later.execute(halt);
         }

@@ -13,10 +13,10 @@ import java.util.stream.Stream;
  * File fingerprints for change detection: modification time, size and identity. Follows symbolic links, because
  * Kubernetes updates mounted files by swapping links. A directory is represented by its files. Immutable.
  */
-record FileFingerprints(Map<Path, String> marks) {
+public record FileFingerprints(Map<Path, String> marks) {
 
     /** Fingerprints files and directories, including missing ones. */
-    static FileFingerprints of(List<Path> paths) {
+    public static FileFingerprints of(List<Path> paths) {
         Map<Path, String> marks = new TreeMap<>();
         for (Path path : paths) {
             if (!Files.isDirectory(path)) {

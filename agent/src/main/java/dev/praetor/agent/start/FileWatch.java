@@ -6,22 +6,22 @@ import java.util.function.Supplier;
  * Detects file changes by polling, which works on every file system. A change is reported once two polls agree, so
  * files that are still being written are ignored. Not thread-safe.
  */
-final class FileWatch {
+public final class FileWatch {
 
-    private final Supplier<FileFingerprints> look;
+    private final Supplier<FileFingerprints> check;
     private FileFingerprints known;
     private FileFingerprints last;
 
     /** Records the initial state of the files. */
-    FileWatch(Supplier<FileFingerprints> look) {
-        this.look = look;
-        this.known = look.get();
+    public FileWatch(Supplier<FileFingerprints> check) {
+        this.check = check;
+        this.known = check.get();
         this.last = known;
     }
 
     /** Polls the files and returns whether there is a new, settled change. */
-    boolean changed() {
-        FileFingerprints now = look.get();
+    public boolean changed() {
+        FileFingerprints now = check.get();
         boolean settled = now.equals(last);
         last = now;
         if (!settled || now.equals(known)) {

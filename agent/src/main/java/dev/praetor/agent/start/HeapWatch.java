@@ -8,7 +8,7 @@ package dev.praetor.agent.start;
 final class HeapWatch {
 
     /** The number of consecutive samples dominated by GC after which the process exits. */
-    static final int LOST_LOOKS = 6;
+    static final int EXHAUSTED_CHECKS = 6;
 
     /** The action to take after a sample. */
     enum Verdict {
@@ -39,12 +39,12 @@ final class HeapWatch {
      * @param collecting the total GC time in milliseconds
      * @param now the monotonic time in milliseconds
      */
-    Verdict look(long data, long limit, long collecting, long now) {
+    Verdict check(long data, long limit, long collecting, long now) {
         boolean busy = (collecting - lastCollecting) * 10 >= (now - lastNow) * 9;
         lost = busy && data >= limit / 10 * 9 ? lost + 1 : 0;
         lastCollecting = collecting;
         lastNow = now;
-        if (lost >= LOST_LOOKS) {
+        if (lost >= EXHAUSTED_CHECKS) {
             return Verdict.END;
         }
         if (data < limit / 3 * 2) {

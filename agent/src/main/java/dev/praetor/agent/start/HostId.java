@@ -14,14 +14,14 @@ import java.util.UUID;
  * Derives the node ID from the host ID, so that it survives loss of the data directory ({@code disable_host_node_id =
  * false}; config.md section 2). Consul derives the same ID on the same machine. Pure apart from reading files.
  */
-final class HostId {
+public final class HostId {
 
     private static final int MACHINE_ID_LENGTH = 32;
 
     private HostId() {}
 
     /** Returns this machine's ID, or a random ID if it has none. */
-    static String ofThisMachine() {
+    public static String ofThisMachine() {
         return of(Path.of("/"));
     }
 

@@ -20,7 +20,7 @@ import java.util.List;
 import org.slf4j.event.Level;
 
 /** The agent's log outputs. Owned by the startup thread, but any thread may change the level. */
-final class Logs implements AutoCloseable {
+public final class Logs implements AutoCloseable {
 
     private static final Duration DAY = Duration.ofHours(24);
 
@@ -42,7 +42,7 @@ final class Logs implements AutoCloseable {
     }
 
     /** Opens the outputs. Nothing is written before {@link #start}. */
-    static Logs open(LoggingConfig config, SyslogSettings syslog, OutputStream stream) throws StartException {
+    public static Logs open(LoggingConfig config, SyslogSettings syslog, OutputStream stream) throws StartException {
         Logs logs = new Logs(parse(config.level()));
         LogFormat format = config.json() ? LogFormat.JSON : LogFormat.TEXT;
         StreamSink standard = new StreamSink(stream, "log");
@@ -85,11 +85,11 @@ final class Logs implements AutoCloseable {
         return level;
     }
 
-    void start() {
+    public void start() {
         sinks.forEach(each -> outputs.add(LogSystem.current().attach(level, each.format(), each.sink())));
     }
 
-    void level(String name) throws StartException {
+    public void level(String name) throws StartException {
         Level changed = parse(name);
         level = changed;
         outputs.forEach(output -> output.level(changed));

@@ -3,7 +3,7 @@ package dev.praetor.agent.start;
 import java.util.List;
 
 /** Validates node IDs (config.md section 2, node_id). Pure. */
-final class NodeId {
+public final class NodeId {
 
     private static final int LENGTH = 36;
     private static final List<Integer> DASHES = List.of(8, 13, 18, 23);
@@ -11,7 +11,7 @@ final class NodeId {
     private NodeId() {}
 
     /** Returns the ID if it is a valid UUID. */
-    static String checked(String id) throws StartException {
+    public static String checked(String id) throws StartException {
         if (id.length() != LENGTH) {
             throw invalid("uuid string is wrong length");
         }

@@ -2,7 +2,7 @@ package dev.praetor.agent.start;
 
 import dev.praetor.agent.local.PrivateFiles;
 import dev.praetor.base.go.FileErrors;
-import dev.praetor.base.text.SavedText;
+import dev.praetor.base.text.TextDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ record NodeIdFile(Path path, boolean raftData) {
     /** Returns the stored ID; empty if the file is empty and nothing depends on the old ID. */
     private String read() throws IOException, StartException {
         // After a power loss a file may have its length but only zero bytes.
-        String text = new String(SavedText.read(path), StandardCharsets.UTF_8)
+        String text = new String(TextDecoder.read(path), StandardCharsets.UTF_8)
                 .replace('\0', ' ')
                 .strip()
                 .toLowerCase(Locale.ROOT);

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The PID file, which exists while the agent runs. */
-final class PidFile {
+public final class PidFile {
 
     private final String path;
 
@@ -15,7 +15,7 @@ final class PidFile {
     }
 
     /** Writes the file, unless the path is empty. */
-    static PidFile write(String path) throws StartException {
+    public static PidFile write(String path) throws StartException {
         if (!path.isEmpty()) {
             try {
                 Files.writeString(
@@ -27,7 +27,7 @@ final class PidFile {
         return new PidFile(path);
     }
 
-    void remove() {
+    public void remove() {
         if (path.isEmpty()) {
             return;
         }

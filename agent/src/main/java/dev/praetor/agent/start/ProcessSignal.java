@@ -28,7 +28,7 @@ public final class ProcessSignal {
             signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance(name), proxy);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this JVM has no signals", e);
+            throw new IllegalStateException("this JVM does not support signal handlers", e);
         }
     }
 

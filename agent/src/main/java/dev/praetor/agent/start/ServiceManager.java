@@ -31,21 +31,21 @@ public final class ServiceManager {
 
     /** Reports that startup or a reload has finished. */
     public void ready() {
-        tell("READY=1");
+        send("READY=1");
     }
 
     /** Reports the start of a reload. {@link #ready} follows, even if the reload fails. */
     public void reloading() {
         // System.nanoTime uses CLOCK_MONOTONIC, which systemd expects.
-        tell("RELOADING=1\nMONOTONIC_USEC=" + TimeUnit.NANOSECONDS.toMicros(System.nanoTime()));
+        send("RELOADING=1\nMONOTONIC_USEC=" + TimeUnit.NANOSECONDS.toMicros(System.nanoTime()));
     }
 
     /** Reports the start of the shutdown. */
     public void stopping() {
-        tell("STOPPING=1");
+        send("STOPPING=1");
     }
 
-    private void tell(String state) {
+    private void send(String state) {
         if (socket.isEmpty()) {
             return;
         }

@@ -7,16 +7,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Handles SIGINT, SIGTERM, SIGHUP and SIGUSR1 on JVM threads (docs/reference/cli.md section 1.7). */
-final class Signals {
+public final class Signals {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
-    private final CompletableFuture<Ending> ending;
+    private final CompletableFuture<ShutdownMode> ending;
     private final Runnable reload;
     /** {@code null} until the agent runs. */
     private volatile @Nullable Runnable printMetrics;
 
-    private Signals(CompletableFuture<Ending> ending, Runnable reload) {
+    private Signals(CompletableFuture<ShutdownMode> ending, Runnable reload) {
         this.ending = ending;
         this.reload = reload;
     }
@@ -26,7 +26,7 @@ final class Signals {
      *
      * @param reload runs on SIGHUP once the agent is running
      */
-    static Signals install(ShutdownConfig shutdown, CompletableFuture<Ending> ending, Runnable reload) {
+    public static Signals install(ShutdownConfig shutdown, CompletableFuture<ShutdownMode> ending, Runnable reload) {
         Signals signals = new Signals(ending, reload);
         ProcessSignal.handle("INT", () -> signals.end("interrupt", !shutdown.skipLeaveOnInterrupt()));
         ProcessSignal.handle("TERM", () -> signals.end("terminated", shutdown.leaveOnTerminate()));
@@ -45,7 +45,7 @@ final class Signals {
         if (!graceful) {
             log.info("Graceful shutdown disabled. Exiting");
         }
-        ending.complete(graceful ? Ending.leave() : Ending.now(1));
+        ending.complete(graceful ? ShutdownMode.leave() : ShutdownMode.now(1));
     }
 
     private void hangup() {
@@ -71,7 +71,7 @@ final class Signals {
      * Enables reloads and the SIGUSR1 metrics dump. Under {@code nohup}, SIGHUP stays ignored until now, so that
      * closing the terminal during startup cannot kill the process.
      */
-    void started(Runnable print) {
+    public void started(Runnable print) {
         printMetrics = print;
         if (InheritedSignals.isIgnored(InheritedSignals.HANGUP)) {
             Thread.startVirtualThread(() -> {
@@ -82,7 +82,7 @@ final class Signals {
     }
 
     /** Hangups are ignored from now on. */
-    void close() {
+    public void close() {
         ProcessSignal.handle("HUP", () -> {});
     }
 }

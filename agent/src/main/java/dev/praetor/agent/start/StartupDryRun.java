@@ -1,6 +1,5 @@
 package dev.praetor.agent.start;
 
-import dev.praetor.agent.AgentTls;
 import dev.praetor.agent.check.ScriptPermission;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.local.CheckDefinition;
@@ -9,6 +8,7 @@ import dev.praetor.agent.local.CheckType;
 import dev.praetor.agent.local.ConfiguredDefinitions;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.ServiceDefinition;
+import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.agent.watch.ConfiguredWatch;
 import dev.praetor.agent.watch.WatchException;
 import dev.praetor.base.go.GoQuote;
@@ -72,28 +72,28 @@ public final class StartupDryRun {
             throw new StartException(failed + "Service name missing");
         }
         for (CheckType each : service.allChecks()) {
-            String refusal = refusal(each);
-            if (refusal != null) {
-                throw new StartException(failed + refusal);
+            String rejection = rejection(each);
+            if (rejection != null) {
+                throw new StartException(failed + rejection);
             }
         }
     }
 
     private void check(CheckDefinition check) throws StartException {
         boolean named = !check.effectiveId().isEmpty() || !check.serviceId().isEmpty();
-        String refusal = named ? refusal(check.type()) : "CheckID missing";
-        if (refusal != null) {
-            throw new StartException("Failed to register check '" + check.name() + "': " + refusal);
+        String rejection = named ? rejection(check.type()) : "CheckID missing";
+        if (rejection != null) {
+            throw new StartException("Failed to register check '" + check.name() + "': " + rejection);
         }
     }
 
-    private @Nullable String refusal(CheckType check) {
+    private @Nullable String rejection(CheckType check) {
         boolean command = CheckKind.running(check.probe()).runsCommand();
         return command
                 ? new ScriptPermission(
                                 config.checkRules().scripts(),
                                 config.checkRules().localScripts())
-                        .refusal(Origin.CONFIG)
+                        .rejection(Origin.CONFIG)
                 : null;
     }
 }

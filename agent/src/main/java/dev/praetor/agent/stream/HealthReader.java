@@ -6,8 +6,8 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.wire.Unsigned;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
-import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,7 +27,7 @@ final class HealthReader {
     private final PendingReply<RpcResponse<IndexedCheckServiceNodes>> reply;
     private final Consumer<HealthReader> onCancel;
     private Timers.@Nullable Timeout deadline;
-    private @Nullable Reply<RpcResponse<IndexedCheckServiceNodes>> asked;
+    private @Nullable Reply<RpcResponse<IndexedCheckServiceNodes>> requested;
     private boolean done;
     private boolean cancelled;
 
@@ -68,9 +68,9 @@ final class HealthReader {
         return state.isAfter(request.options().minQueryIndex());
     }
 
-    void answer(KnownInstances state) {
+    void response(KnownInstances state) {
         finish();
-        reply.succeed(state.answer(matching, filterBytes()));
+        reply.succeed(state.response(matching, filterBytes()));
     }
 
     private long filterBytes() {
@@ -93,21 +93,21 @@ final class HealthReader {
     }
 
     /** Continues as an ordinary blocking query. */
-    void askOtherwise() {
-        ask(request.options().minQueryIndex());
+    void fallBack() {
+        call(request.options().minQueryIndex());
     }
 
     /** Queries the servers without blocking, because the reader's last response may be outdated whatever its index is. */
     void refresh() {
-        ask(0);
+        call(0);
     }
 
-    private void ask(@Unsigned long index) {
+    private void call(@Unsigned long index) {
         finish();
         Reply<RpcResponse<IndexedCheckServiceNodes>> other = otherwise.apply(index);
         boolean late;
         synchronized (this) {
-            asked = other;
+            requested = other;
             late = cancelled;
         }
         if (late) {
@@ -129,7 +129,7 @@ final class HealthReader {
         Reply<RpcResponse<IndexedCheckServiceNodes>> other;
         synchronized (this) {
             cancelled = true;
-            other = asked;
+            other = requested;
         }
         finish();
         if (other != null) {

@@ -12,8 +12,8 @@ import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.grpc.subscribe.FollowedInstances;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.call.MemoryBudget;
-import dev.praetor.server.route.RpcException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 final class HealthView {
 
     /** The status of a view whose instances do not fit into the memory budget. */
-    static final Status TOO_LARGE = new Status(Code.RESOURCE_EXHAUSTED, "followed services are at their memory limit");
+    static final Status TOO_LARGE =
+            new Status(Code.RESOURCE_EXHAUSTED, "streamed services have reached their memory limit");
 
     /** This many streams in a row may end before their snapshot is complete. */
     private static final int ATTEMPTS = 3;
@@ -50,7 +51,7 @@ final class HealthView {
     private static final int DECODED = 8;
 
     /** Longer than the agent's cache pauses between two queries. */
-    private static final Duration CACHE_PAUSE = Duration.ofSeconds(5);
+    private static final Duration CACHE_RETRY_DELAY = Duration.ofSeconds(5);
 
     private final Context context;
     private final byte[] request;
@@ -142,7 +143,7 @@ final class HealthView {
             }
             if (again) {
                 begin();
-            } else if (isRefusal(status) || status.code() == Code.UNIMPLEMENTED) {
+            } else if (isRejection(status) || status.code() == Code.UNIMPLEMENTED) {
                 end(status);
             } else {
                 goOffline(status);
@@ -155,11 +156,11 @@ final class HealthView {
      * denied.
      */
     private static boolean isFinal(Status status) {
-        return status.code() == Code.UNIMPLEMENTED || status.code() == Code.FAILED_PRECONDITION || isRefusal(status);
+        return status.code() == Code.UNIMPLEMENTED || status.code() == Code.FAILED_PRECONDITION || isRejection(status);
     }
 
     /** Returns whether the server denied the token. Consul servers may report this with any code. */
-    private static boolean isRefusal(Status status) {
+    private static boolean isRejection(Status status) {
         return status.code() == Code.UNAUTHENTICATED
                 || status.code() == Code.PERMISSION_DENIED
                 || status.text().contains("ACL not found");
@@ -172,7 +173,7 @@ final class HealthView {
         }
         long needed = complete || state == null ? streamBytes : streamBytes + stateBytes;
         if (needed <= charged) {
-            context.memory().give(charged - needed);
+            context.memory().release(charged - needed);
         } else if (!context.memory().take(needed - charged)) {
             return false;
         }
@@ -207,11 +208,11 @@ final class HealthView {
             woken = takeReaders(reader -> reset || (snapshot && reader.isCache()) || reader.waitsFor(next));
             usedAt = woken.isEmpty() ? usedAt : System.nanoTime();
         }
-        wake(woken, reader -> reader.answer(next));
+        wake(woken, reader -> reader.response(next));
     }
 
-    private List<HealthReader> takeReaders(Predicate<HealthReader> wanted) {
-        List<HealthReader> taken = readers.stream().filter(wanted).toList();
+    private List<HealthReader> takeReaders(Predicate<HealthReader> expected) {
+        List<HealthReader> taken = readers.stream().filter(expected).toList();
         taken.forEach(readers::remove);
         return taken;
     }
@@ -245,7 +246,7 @@ final class HealthView {
 
     private static boolean isFromServer(Throwable failure) {
         Status status = RpcStatuses.of(failure);
-        return isRefusal(status) || status.code() == Code.RESOURCE_EXHAUSTED;
+        return isRejection(status) || status.code() == Code.RESOURCE_EXHAUSTED;
     }
 
     private synchronized Duration retryDelay() {
@@ -264,7 +265,7 @@ final class HealthView {
             end = status;
             outdated = served;
             replaceState(null);
-            context.memory().give(charged);
+            context.memory().release(charged);
             charged = 0;
             last = call;
             call = null;
@@ -275,12 +276,12 @@ final class HealthView {
         }
         onEnd.accept(this, status);
         wake(left, reader -> {
-            if (isRefusal(status)) {
+            if (isRejection(status)) {
                 reader.fail(new RpcException(status.text()));
             } else if (outdated && reader.isCache()) {
                 reader.refresh();
             } else {
-                reader.askOtherwise();
+                reader.fallBack();
             }
         });
     }
@@ -302,11 +303,11 @@ final class HealthView {
             if (offline && reader.isCache()) {
                 next = reader::refresh;
             } else if (now != null && reader.waitsFor(now)) {
-                next = () -> reader.answer(now);
+                next = () -> reader.response(now);
             } else {
                 readers.add(reader);
                 Duration limit = reader.isCache() && now != null ? cacheWait(wait) : wait;
-                next = () -> reader.until(context.timers().schedule(limit, () -> giveUp(reader)));
+                next = () -> reader.until(context.timers().schedule(limit, () -> abandon(reader)));
             }
         }
         next.run();
@@ -315,7 +316,7 @@ final class HealthView {
 
     /** A cache that was between two queries when a snapshot arrived has missed it, and the index does not show that. So it is refreshed once more. */
     private Duration cacheWait(Duration wait) {
-        Duration left = CACHE_PAUSE.minusNanos(System.nanoTime() - snapshotAt);
+        Duration left = CACHE_RETRY_DELAY.minusNanos(System.nanoTime() - snapshotAt);
         return left.isPositive() && left.compareTo(wait) < 0 ? left : wait;
     }
 
@@ -325,7 +326,7 @@ final class HealthView {
     }
 
     /** Handles a reader's timeout. Responds with the known state, or falls back to an ordinary query. */
-    private void giveUp(HealthReader reader) {
+    private void abandon(HealthReader reader) {
         KnownInstances now;
         synchronized (this) {
             if (!readers.remove(reader)) {
@@ -336,7 +337,7 @@ final class HealthView {
         if (now == null) {
             reader.refresh();
         } else {
-            reader.answer(now);
+            reader.response(now);
         }
     }
 

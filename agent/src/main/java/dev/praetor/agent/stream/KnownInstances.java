@@ -4,10 +4,10 @@ import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.Unsigned;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.call.MemoryBudget;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.RpcResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 final class KnownInstances {
 
     /** How many different filters have shared responses. */
-    private static final int MOST_SHARED = 16;
+    private static final int MAX_SHARED = 16;
 
     /** The estimated size in bytes of a response or an encoding, without its content. */
     private static final int ENTRY = 512;
@@ -26,7 +26,7 @@ final class KnownInstances {
     private final @Unsigned long index;
     private final List<CheckServiceNode> instances;
     private final MemoryBudget memory;
-    private final Map<Matching, RpcResponse<IndexedCheckServiceNodes>> answers = new ConcurrentHashMap<>();
+    private final Map<Matching, RpcResponse<IndexedCheckServiceNodes>> responses = new ConcurrentHashMap<>();
     private long charged;
     private boolean released;
 
@@ -50,17 +50,17 @@ final class KnownInstances {
      *
      * @param filterBytes the estimated size of the filter
      */
-    RpcResponse<IndexedCheckServiceNodes> answer(Matching matching, long filterBytes) {
-        RpcResponse<IndexedCheckServiceNodes> made = answers.get(matching);
-        if (made != null) {
-            return made;
+    RpcResponse<IndexedCheckServiceNodes> response(Matching matching, long filterBytes) {
+        RpcResponse<IndexedCheckServiceNodes> created = responses.get(matching);
+        if (created != null) {
+            return created;
         }
-        return answers.size() < MOST_SHARED && charge(ENTRY + filterBytes + (long) Long.BYTES * instances.size())
-                ? answers.computeIfAbsent(matching, wanted -> make(wanted, new ChargedEncodings()))
-                : make(matching, Encodings.NONE);
+        return responses.size() < MAX_SHARED && charge(ENTRY + filterBytes + (long) Long.BYTES * instances.size())
+                ? responses.computeIfAbsent(matching, expected -> create(expected, new ChargedEncodings()))
+                : create(matching, Encodings.NONE);
     }
 
-    private RpcResponse<IndexedCheckServiceNodes> make(Matching matching, Encodings encodings) {
+    private RpcResponse<IndexedCheckServiceNodes> create(Matching matching, Encodings encodings) {
         QueryMeta meta = new QueryMeta(index, Duration.ZERO, false, "", false, StreamedHealth.STREAMING, false);
         return new RpcResponse<>(new IndexedCheckServiceNodes(matching.see(instances), meta), encodings);
     }
@@ -76,7 +76,7 @@ final class KnownInstances {
     /** Returns the memory of the shared responses to the budget. Idempotent. */
     synchronized void release() {
         released = true;
-        memory.give(charged);
+        memory.release(charged);
         charged = 0;
     }
 
@@ -104,7 +104,7 @@ final class KnownInstances {
         }
 
         @Override
-        public boolean holds(Object form) {
+        public boolean contains(Object form) {
             return forms.containsKey(form);
         }
     }

@@ -4,11 +4,11 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.ServiceSpecificRequest;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 
 /**
  * The router for the agent cache on a server. Nothing is streamed in process, but cached service reads are still marked
@@ -20,16 +20,16 @@ public record MarkedReads(Router router) implements Router {
     @SuppressWarnings("unchecked") // the method determines the response type
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         Reply<RpcResponse<R>> reply = router.call(method, request, caller);
-        if (request instanceof ServiceSpecificRequest asked
-                && method.name().equals(Methods.HEALTH_SERVICE_NODES.name())
-                && StreamedHealth.mayFollow(asked)) {
-            return reply.map(answer -> (RpcResponse<R>) marked((RpcResponse<IndexedCheckServiceNodes>) answer));
+        if (request instanceof ServiceSpecificRequest requested
+                && method.name().equals(HealthMethods.SERVICE_NODES.name())
+                && StreamedHealth.mayFollow(requested)) {
+            return reply.map(response -> (RpcResponse<R>) marked((RpcResponse<IndexedCheckServiceNodes>) response));
         }
         return reply;
     }
 
-    private static RpcResponse<IndexedCheckServiceNodes> marked(RpcResponse<IndexedCheckServiceNodes> answer) {
-        QueryMeta meta = answer.value().meta();
+    private static RpcResponse<IndexedCheckServiceNodes> marked(RpcResponse<IndexedCheckServiceNodes> response) {
+        QueryMeta meta = response.value().meta();
         QueryMeta marked = new QueryMeta(
                 meta.index(),
                 meta.lastContact(),
@@ -38,6 +38,6 @@ public record MarkedReads(Router router) implements Router {
                 meta.notModified(),
                 StreamedHealth.STREAMING,
                 meta.resultsFilteredByAcls());
-        return new RpcResponse<>(new IndexedCheckServiceNodes(answer.value().nodes(), marked), answer.encodings());
+        return new RpcResponse<>(new IndexedCheckServiceNodes(response.value().nodes(), marked), response.encodings());
     }
 }

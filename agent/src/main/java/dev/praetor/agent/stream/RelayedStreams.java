@@ -10,8 +10,8 @@ import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.grpc.subscribe.Subscribe;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.client.Dialer;
-import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServerClient;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,7 +26,7 @@ import java.util.function.Function;
 public final class RelayedStreams implements Method {
 
     /** The maximum bytes buffered for a slow client before its stream is reset. */
-    private static final int MOST_WAITING = 8 << 20;
+    private static final int MAX_WAITING = 8 << 20;
 
     private final Method here;
     private final String datacenter;
@@ -50,12 +50,12 @@ public final class RelayedStreams implements Method {
 
     @Override
     public void call(Request request, Responder responder) {
-        String wanted = Subscribe.datacenterOf(request.message());
-        if (wanted.isEmpty() || wanted.equals(datacenter)) {
+        String expected = Subscribe.datacenterOf(request.message());
+        if (expected.isEmpty() || expected.equals(datacenter)) {
             here.call(request, responder);
             return;
         }
-        ServerClient.Destination destination = servers.apply(wanted);
+        ServerClient.Destination destination = servers.apply(expected);
         try {
             // Fails for an unknown datacenter, whose name must not be stored.
             destination.server();
@@ -64,10 +64,10 @@ public final class RelayedStreams implements Method {
             return;
         }
         Relay relay = new Relay(responder);
-        ClientConnection.Open there = streams.computeIfAbsent(wanted, _ -> new ServerStreams(dialer, destination))
+        ClientConnection.Open present = streams.computeIfAbsent(expected, _ -> new ServerStreams(dialer, destination))
                 .call(ServerMethods.SUBSCRIBE, MessageWriter.frame(request.message()), relay);
         responder.onDrained(relay::drained);
-        responder.onClosed(there::cancel);
+        responder.onClosed(present::cancel);
     }
 
     /** Returns the datacenters that streams have been relayed to. */
@@ -91,7 +91,7 @@ public final class RelayedStreams implements Method {
 
         @Override
         public void message(byte[] message) {
-            if (waiting.addAndGet(message.length) > MOST_WAITING) {
+            if (waiting.addAndGet(message.length) > MAX_WAITING) {
                 responder.reset();
                 return;
             }

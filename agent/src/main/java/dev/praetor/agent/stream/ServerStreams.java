@@ -5,12 +5,12 @@ import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.ClientConnection;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.client.DialListener;
 import dev.praetor.rpc.client.Dialer;
-import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServerClient;
 import io.netty.channel.Channel;
 import java.util.LinkedHashSet;
@@ -48,16 +48,16 @@ final class ServerStreams implements AutoCloseable {
 
         @Override
         public void connected(Channel channel) {
-            ClientConnection made = ClientConnection.over(channel, server.nodeName());
+            ClientConnection created = ClientConnection.over(channel, server.nodeName());
             channel.closeFuture().addListener(_ -> end());
             boolean unwanted;
             synchronized (ServerStreams.this) {
-                connection = made;
+                connection = created;
                 unwanted = closed;
             }
-            tell(made);
+            emit(created);
             if (unwanted) {
-                made.retire();
+                created.retire();
             }
         }
 
@@ -65,7 +65,7 @@ final class ServerStreams implements AutoCloseable {
         public void failed(CallFailedException cause) {
             servers.failed(server, "subscribe", String.valueOf(cause.getMessage()));
             end();
-            tell(null);
+            emit(null);
         }
 
         private void end() {
@@ -74,13 +74,13 @@ final class ServerStreams implements AutoCloseable {
             }
         }
 
-        private void tell(@Nullable ClientConnection made) {
+        private void emit(@Nullable ClientConnection created) {
             List<Attempt> all;
             synchronized (ServerStreams.this) {
                 all = List.copyOf(waiting);
                 waiting.clear();
             }
-            all.forEach(each -> Tasks.run("stream_open", () -> each.begin(made)));
+            all.forEach(each -> Tasks.run("stream_open", () -> each.begin(created)));
         }
     }
 
@@ -92,9 +92,9 @@ final class ServerStreams implements AutoCloseable {
         Attempt attempt = new Attempt(method, request, replies);
         try {
             ServerAddress server = servers.server();
-            ClientConnection there = connection(server, attempt);
-            if (there != null) {
-                attempt.begin(there);
+            ClientConnection present = connection(server, attempt);
+            if (present != null) {
+                attempt.begin(present);
             }
         } catch (RpcException nobody) {
             attempt.ended(new Status(Code.FAILED_PRECONDITION, String.valueOf(nobody.getMessage())));
@@ -108,7 +108,7 @@ final class ServerStreams implements AutoCloseable {
      */
     private @Nullable ClientConnection connection(ServerAddress server, Attempt attempt) {
         ClientConnection old = null;
-        Link made;
+        Link created;
         synchronized (this) {
             Link known = current;
             if (known != null && !known.over && known.server.equals(server)) {
@@ -118,14 +118,14 @@ final class ServerStreams implements AutoCloseable {
                 return known.connection;
             }
             old = known == null ? null : known.connection;
-            made = new Link(server);
-            attempt.await(made);
-            current = made;
+            created = new Link(server);
+            attempt.await(created);
+            current = created;
         }
         if (old != null) {
             old.retire();
         }
-        dialer.dial(server, PortProtocol.GRPC, made);
+        dialer.dial(server, PortProtocol.GRPC, created);
         return null;
     }
 
@@ -160,14 +160,14 @@ final class ServerStreams implements AutoCloseable {
             }
         }
 
-        private void opened(ClientConnection.Open made) {
+        private void opened(ClientConnection.Open created) {
             boolean late;
             synchronized (this) {
-                call = made;
+                call = created;
                 late = cancelled;
             }
             if (late) {
-                made.cancel();
+                created.cancel();
             }
         }
 
@@ -196,13 +196,13 @@ final class ServerStreams implements AutoCloseable {
                     awaited.waiting.remove(this);
                 }
             }
-            ClientConnection.Open made;
+            ClientConnection.Open created;
             synchronized (this) {
                 cancelled = true;
-                made = call;
+                created = call;
             }
-            if (made != null) {
-                made.cancel();
+            if (created != null) {
+                created.cancel();
             }
         }
     }

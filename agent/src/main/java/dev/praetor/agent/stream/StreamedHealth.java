@@ -13,16 +13,16 @@ import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.model.wire.Unsigned;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.call.MemoryBudget;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.QueryTimes;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.route.ServerClient;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,7 +45,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("agent.client");
 
     /** The maximum number of concurrent views. */
-    private static final int MOST_VIEWS = 8192;
+    private static final int MAX_VIEWS = 8192;
 
     /** The estimated size in bytes of a view and its stream, without names and instances. */
     private static final int EMPTY_VIEW = 3072;
@@ -59,7 +59,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
     /** How long to wait before retrying servers that do not support streaming. */
     private static final Duration WITHOUT = Duration.ofMinutes(1);
 
-    private static final Duration SHORTEST = Duration.ofMillis(10);
+    private static final Duration MIN_WAIT = Duration.ofMillis(10);
     private static final int JITTER_FRACTION = 16;
 
     private final Router others;
@@ -155,14 +155,14 @@ public final class StreamedHealth implements Router, AutoCloseable {
     @Override
     @SuppressWarnings("unchecked") // the method determines the response type
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-        if (request instanceof ServiceSpecificRequest asked
-                && method.name().equals(Methods.HEALTH_SERVICE_NODES.name())
-                && isFollowed(asked)) {
-            if (!asked.peerName().isEmpty()) {
+        if (request instanceof ServiceSpecificRequest requested
+                && method.name().equals(HealthMethods.SERVICE_NODES.name())
+                && isFollowed(requested)) {
+            if (!requested.peerName().isEmpty()) {
                 // Views hold only local services. Consul streams a peer's too, and clients see that in a header.
                 return new MarkedReads(others).call(method, request, caller);
             }
-            return (Reply<RpcResponse<R>>) (Reply<?>) read(asked, caller);
+            return (Reply<RpcResponse<R>>) (Reply<?>) read(requested, caller);
         }
         return others.call(method, request, caller);
     }
@@ -171,37 +171,37 @@ public final class StreamedHealth implements Router, AutoCloseable {
      * Returns whether a stream can serve the query (wire-grpc.md section 5.4). Consistent queries must go to the
      * leader.
      */
-    private boolean isFollowed(ServiceSpecificRequest asked) {
-        QueryOptions options = asked.options();
+    private boolean isFollowed(ServiceSpecificRequest requested) {
+        QueryOptions options = requested.options();
         return (options.minQueryIndex() != 0 || options.useCache())
                 && !options.requireConsistent()
-                && mayFollow(asked)
-                && (asked.datacenter().isEmpty() || asked.datacenter().equals(datacenter))
+                && mayFollow(requested)
+                && (requested.datacenter().isEmpty() || requested.datacenter().equals(datacenter))
                 && !closed
                 && withoutUntil - System.nanoTime() <= 0
-                && asked.serviceName().length() <= Subscribe.LONGEST_NAME
+                && requested.serviceName().length() <= Subscribe.LONGEST_NAME
                 && options.token().length() <= Subscribe.LONGEST_NAME;
     }
 
     /** Returns whether Consul would stream this query if it were blocking or cached. */
-    static boolean mayFollow(ServiceSpecificRequest asked) {
-        return !asked.ingress()
-                && !asked.mergeCentralConfig()
-                && !asked.serviceName().isEmpty()
-                && asked.source().node().isEmpty();
+    static boolean mayFollow(ServiceSpecificRequest requested) {
+        return !requested.ingress()
+                && !requested.mergeCentralConfig()
+                && !requested.serviceName().isEmpty()
+                && requested.source().node().isEmpty();
     }
 
-    private Reply<RpcResponse<IndexedCheckServiceNodes>> read(ServiceSpecificRequest asked, Caller caller) {
-        QueryOptions options = asked.options();
+    private Reply<RpcResponse<IndexedCheckServiceNodes>> read(ServiceSpecificRequest requested, Caller caller) {
+        QueryOptions options = requested.options();
         Matching matching;
         try {
-            matching = Matching.of(asked);
+            matching = Matching.of(requested);
         } catch (RpcException refused) {
             return Reply.failed(refused);
         }
         Duration wait = options.minQueryIndex() == 0 ? FIRST : waitOf(options);
         long end = System.nanoTime() + wait.toNanos();
-        Subject subject = new Subject(asked.serviceName(), asked.connect(), options.token());
+        Subject subject = new Subject(requested.serviceName(), requested.connect(), options.token());
         // Retry once if the view has just ended. If a new view ends too, no server is available.
         for (int attempt = 0; attempt < 2; attempt++) {
             HealthView view = view(subject);
@@ -209,13 +209,13 @@ public final class StreamedHealth implements Router, AutoCloseable {
                 break;
             }
             HealthReader reader =
-                    new HealthReader(asked, matching, index -> ask(asked, index, caller, end), view::remove);
+                    new HealthReader(requested, matching, index -> ask(requested, index, caller, end), view::remove);
             if (view.add(reader, wait)) {
                 return reader.reply();
             }
             remove(subject, view);
         }
-        return others.call(Methods.HEALTH_SERVICE_NODES, asked, caller);
+        return others.call(HealthMethods.SERVICE_NODES, requested, caller);
     }
 
     /** Adds up to a sixteenth of jitter, as servers do, so that readers do not return together. */
@@ -230,26 +230,26 @@ public final class StreamedHealth implements Router, AutoCloseable {
         if (known != null) {
             return known;
         }
-        if (views.size() >= MOST_VIEWS || !memory.take(subject.bytes())) {
+        if (views.size() >= MAX_VIEWS || !memory.take(subject.bytes())) {
             return null;
         }
-        HealthView made = new HealthView(
+        HealthView created = new HealthView(
                 context,
                 subject.request(datacenter),
-                () -> others.call(Methods.HEALTH_SERVICE_NODES, subject.query(datacenter), Caller.SELF),
+                () -> others.call(HealthMethods.SERVICE_NODES, subject.query(datacenter), Caller.SELF),
                 (view, status) -> ended(subject, view, status));
-        HealthView other = views.putIfAbsent(subject, made);
+        HealthView other = views.putIfAbsent(subject, created);
         if (other != null) {
-            memory.give(subject.bytes());
+            memory.release(subject.bytes());
             return other;
         }
-        made.begin();
-        return made;
+        created.begin();
+        return created;
     }
 
     private void remove(Subject subject, HealthView view) {
         if (views.remove(subject, view)) {
-            memory.give(subject.bytes());
+            memory.release(subject.bytes());
         }
     }
 
@@ -258,7 +258,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
             // The view stays until the next sweep, so that not every read downloads the snapshot again.
             LOG.atWarn()
                     .addKeyValue("service", subject.service())
-                    .log("followed services fill an eighth of the heap; using blocking queries for this one");
+                    .log("streamed services use an eighth of the heap; using blocking queries for this one");
             return;
         }
         remove(subject, view);
@@ -272,15 +272,15 @@ public final class StreamedHealth implements Router, AutoCloseable {
 
     /** Sends an ordinary query for the reader's remaining time. */
     private Reply<RpcResponse<IndexedCheckServiceNodes>> ask(
-            ServiceSpecificRequest asked, @Unsigned long index, Caller caller, long end) {
+            ServiceSpecificRequest requested, @Unsigned long index, Caller caller, long end) {
         Duration left = Duration.ofNanos(end - System.nanoTime());
-        QueryOptions options = QueryOptionsBuilder.from(asked.options())
+        QueryOptions options = QueryOptionsBuilder.from(requested.options())
                 .minQueryIndex(index)
-                .maxQueryTime(left.compareTo(SHORTEST) < 0 ? SHORTEST : left)
+                .maxQueryTime(left.compareTo(MIN_WAIT) < 0 ? MIN_WAIT : left)
                 .build();
         return others.call(
-                Methods.HEALTH_SERVICE_NODES,
-                ServiceSpecificRequestBuilder.from(asked).options(options).build(),
+                HealthMethods.SERVICE_NODES,
+                ServiceSpecificRequestBuilder.from(requested).options(options).build(),
                 caller);
     }
 

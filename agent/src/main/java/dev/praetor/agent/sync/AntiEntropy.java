@@ -18,8 +18,8 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
-import dev.praetor.server.route.Nothing;
-import dev.praetor.server.route.Router;
+import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.Router;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -164,19 +164,19 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     public synchronized void serverFound() {
         if (serverFound == null && !stopped) {
             serverFound =
-                    timers.schedule(SyncPace.untilServerAnswers(clusterSize.getAsInt(), random), this::askFoundServer);
+                    timers.schedule(SyncPace.untilServerResponds(clusterSize.getAsInt(), random), this::queryNewServer);
         }
     }
 
     /** Immediately queries the leader for this node's removed services. Thread-safe. */
-    public void removalHeard() {
+    public void onRemovalGossip() {
         synchronized (this) {
             newestWanted = true;
         }
         compareAll();
     }
 
-    private void askFoundServer() {
+    private void queryNewServer() {
         synchronized (this) {
             serverFound = null;
             failed = false;
@@ -261,7 +261,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
                     read(round, true);
                     return;
                 }
-                takeOut(removals);
+                remove(removals);
                 writer.reset(view);
                 List<TagOverrides.Takeover> takeovers;
                 synchronized (this) {
@@ -285,7 +285,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         }
     }
 
-    private void takeOut(List<RemovedServices.Removed> removals) {
+    private void remove(List<RemovedServices.Removed> removals) {
         RemovedServices services;
         synchronized (this) {
             services = removed;
@@ -302,7 +302,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         synchronized (this) {
             RemoteView known = remote;
             if (known == null) {
-                throw new IllegalStateException("compared before the catalog was read");
+                throw new IllegalStateException("the catalog must be read before it is compared");
             }
             if (round.all()) {
                 notes = tags.read(snapshot, known);

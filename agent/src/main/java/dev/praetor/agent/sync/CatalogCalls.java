@@ -9,17 +9,18 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeServiceList;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.removal.PendingRemoval;
 import dev.praetor.model.removal.RemovalDoneRequest;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.model.request.RegisterRequestBuilder;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.Nothing;
-import dev.praetor.server.route.Router;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.Router;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,7 @@ final class CatalogCalls {
     }
 
     private Reply<Found> read(boolean newest, int tries) {
-        long began = clock.nanoTime();
+        long started = clock.nanoTime();
         NodeSpecificRequest request = new NodeSpecificRequest(
                 node.datacenter(),
                 node.name(),
@@ -80,30 +81,30 @@ final class CatalogCalls {
                         .allowStale(!newest)
                         .maxStaleDuration(newest ? Duration.ZERO : MAX_STALE)
                         .build());
-        return router.call(Methods.CATALOG_NODE_SERVICE_LIST, request, Caller.SELF)
+        return router.call(CatalogMethods.NODE_SERVICE_LIST, request, Caller.SELF)
                 .then(services -> {
-                    List<PendingRemoval> told = services.value().removals();
-                    if (told != null && tries > 1 && clock.nanoTime() - began > QUICK.toNanos()) {
+                    List<PendingRemoval> notified = services.value().removals();
+                    if (notified != null && tries > 1 && clock.nanoTime() - started > QUICK.toNanos()) {
                         return read(newest, tries - 1);
                     }
-                    return router.call(Methods.HEALTH_NODE_CHECKS, request, Caller.SELF)
+                    return router.call(HealthMethods.NODE_CHECKS, request, Caller.SELF)
                             .map(checks -> new Found(
                                     view(
                                             services.value().nodeServices(),
                                             checks.value().healthChecks()),
-                                    removals(told, began)));
+                                    removals(notified, started)));
                 });
     }
 
     /** The ages were measured after the call began. */
-    private static List<RemovedServices.Removed> removals(@Nullable List<PendingRemoval> told, long began) {
-        return told == null
+    private static List<RemovedServices.Removed> removals(@Nullable List<PendingRemoval> notified, long started) {
+        return notified == null
                 ? List.of()
-                : told.stream()
+                : notified.stream()
                         .map(each -> new RemovedServices.Removed(
                                 each.serviceId(),
                                 each.index(),
-                                began - each.age().toNanos()))
+                                started - each.age().toNanos()))
                         .toList();
     }
 
@@ -115,7 +116,7 @@ final class CatalogCalls {
                 removed.serviceId(),
                 removed.index(),
                 new WriteRequest(tokens.ofAgent()));
-        return router.call(Methods.CATALOG_REMOVAL_DONE, request, Caller.SELF).map(answer -> answer.value());
+        return router.call(CatalogMethods.REMOVAL_DONE, request, Caller.SELF).map(response -> response.value());
     }
 
     private RemoteView view(@Nullable NodeServiceList services, @Nullable List<HealthCheck> checks) {
@@ -163,16 +164,16 @@ final class CatalogCalls {
 
     private Reply<Nothing> register(String token, RegisterRequestBuilder request) {
         return router.call(
-                        Methods.CATALOG_REGISTER,
+                        CatalogMethods.REGISTER,
                         request.writeRequest(new WriteRequest(token)).build(),
                         Caller.SELF)
-                .map(answer -> answer.value());
+                .map(response -> response.value());
     }
 
     private Reply<Nothing> deregister(String serviceId, String checkId) {
         DeregisterRequest request = new DeregisterRequest(
                 node.datacenter(), node.name(), serviceId, checkId, "", new WriteRequest(tokens.ofAgent()));
-        return router.call(Methods.CATALOG_DEREGISTER, request, Caller.SELF).map(answer -> answer.value());
+        return router.call(CatalogMethods.DEREGISTER, request, Caller.SELF).map(response -> response.value());
     }
 
     /** Returns a definition's own token, or else the agent token for its origin (semantics.md 6.5). */

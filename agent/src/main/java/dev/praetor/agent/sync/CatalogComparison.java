@@ -55,7 +55,7 @@ final class CatalogComparison {
      * @param service the check's service, whose name and tags the catalog always copies into the check
      */
     @SuppressWarnings("ReferenceEquality") // see above
-    static boolean checkButOutput(HealthCheck local, HealthCheck remote, @Nullable NodeService service) {
+    static boolean checkExceptOutput(HealthCheck local, HealthCheck remote, @Nullable NodeService service) {
         if (local == remote) {
             return true;
         }

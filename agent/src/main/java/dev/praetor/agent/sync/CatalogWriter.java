@@ -5,7 +5,7 @@ import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.server.route.Nothing;
+import dev.praetor.protocol.Nothing;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -8,11 +8,11 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.coordinate.CoordinateUpdateRequest;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.Nothing;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.CoordinateMethods;
+import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -76,16 +76,16 @@ public final class CoordinateSender implements AutoCloseable {
         String token = agentToken.get();
         CoordinateUpdateRequest request = new CoordinateUpdateRequest(
                 node.datacenter(), node.name(), "", coordinate.get(), new WriteRequest(token));
-        router.call(Methods.COORDINATE_UPDATE, request, Caller.SELF).whenDone(this::sent);
+        router.call(CoordinateMethods.UPDATE, request, Caller.SELF).whenDone(this::sent);
     }
 
     private void sent(Outcome<RpcResponse<Nothing>> outcome) {
         if (outcome instanceof Outcome.Failure<RpcResponse<Nothing>>(Throwable cause)) {
-            AclDenial refusal = AclDenial.of(cause);
-            if (refusal == null) {
+            AclDenial rejection = AclDenial.of(cause);
+            if (rejection == null) {
                 log.atError().addKeyValue("error", cause.getMessage()).log("Coordinate update error");
             } else {
-                log.atWarn().addKeyValue("accessorID", refusal.accessor()).log("Coordinate update blocked by ACLs");
+                log.atWarn().addKeyValue("accessorID", rejection.accessor()).log("Coordinate update blocked by ACLs");
             }
         }
         start();

@@ -6,7 +6,7 @@ import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.route.Nothing;
+import dev.praetor.protocol.Nothing;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +51,7 @@ final class RemovedServices {
         }
         done.whenDone(outcome -> {
             if (outcome instanceof Outcome.Success<Done>) {
-                catalog.removalDone(removed).whenDone(answer -> log(id, answer));
+                catalog.removalDone(removed).whenDone(response -> log(id, response));
             }
         });
     }
@@ -60,20 +60,20 @@ final class RemovedServices {
         if (removed.origin() == Origin.CONFIG) {
             log.atWarn()
                     .addKeyValue("service", removed.id())
-                    .log("Service was removed through the servers, but is in the configuration: it returns at"
+                    .log("Service was deregistered remotely but is defined in a configuration file: it returns at"
                             + " the next reload or start");
             return;
         }
-        log.atInfo().addKeyValue("service", removed.id()).log("Service was removed through the servers");
+        log.atInfo().addKeyValue("service", removed.id()).log("Service was deregistered remotely");
     }
 
     /** On failure, the servers report the removal again in the next full sync. */
-    private static void log(String id, Outcome<Nothing> answer) {
-        if (answer instanceof Outcome.Failure<Nothing>(Throwable cause)) {
+    private static void log(String id, Outcome<Nothing> response) {
+        if (response instanceof Outcome.Failure<Nothing>(Throwable cause)) {
             log.atWarn()
                     .addKeyValue("service", id)
                     .addKeyValue("error", cause.getMessage())
-                    .log("Failed to tell the servers that a service is removed");
+                    .log("Failed to confirm a service removal to the servers");
         }
     }
 }

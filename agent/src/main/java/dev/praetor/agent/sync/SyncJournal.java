@@ -6,7 +6,7 @@ import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.base.reply.Outcome;
-import dev.praetor.server.route.Nothing;
+import dev.praetor.protocol.Nothing;
 import java.util.HashSet;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -64,13 +64,13 @@ record SyncJournal(String nodeId, AclObserver observer) {
                 yield true;
             }
             case Outcome.Failure<Nothing>(Throwable cause) -> {
-                AclDenial refusal = AclDenial.of(cause);
-                if (refusal == null) {
+                AclDenial rejection = AclDenial.of(cause);
+                if (rejection == null) {
                     log.atWarn().addKeyValue("error", cause.getMessage()).log("{} failed.", verb(step));
                 } else {
-                    blocked(step, refusal);
+                    blocked(step, rejection);
                 }
-                yield refusal != null;
+                yield rejection != null;
             }
         };
     }
@@ -104,25 +104,25 @@ record SyncJournal(String nodeId, AclObserver observer) {
         }
     }
 
-    private void blocked(SyncStep step, AclDenial refusal) {
+    private void blocked(SyncStep step, AclDenial rejection) {
         switch (step) {
-            case SyncStep.PushNode() -> blocked("Node info update", "node.registration", "node", nodeId, refusal);
+            case SyncStep.PushNode() -> blocked("Node info update", "node.registration", "node", nodeId, rejection);
             case SyncStep.PushService(LocalService service, var checks) ->
-                blocked("Service registration", "service.registration", "service", service.id(), refusal);
+                blocked("Service registration", "service.registration", "service", service.id(), rejection);
             case SyncStep.PushCheck(LocalCheck check) ->
-                blocked("Check registration", "check.registration", "check", check.id(), refusal);
+                blocked("Check registration", "check.registration", "check", check.id(), rejection);
             case SyncStep.DropService(String id) ->
-                blocked("Service deregistration", "service.deregistration", "service", id, refusal);
+                blocked("Service deregistration", "service.deregistration", "service", id, rejection);
             case SyncStep.DropCheck(String id) ->
-                blocked("Check deregistration", "check.deregistration", "check", id, refusal);
+                blocked("Check deregistration", "check.deregistration", "check", id, rejection);
         }
     }
 
-    private void blocked(String what, String metric, String key, String id, AclDenial refusal) {
+    private void blocked(String what, String metric, String key, String id, AclDenial rejection) {
         observer.blocked(metric);
         log.atWarn()
                 .addKeyValue(key, id)
-                .addKeyValue("accessorID", refusal.accessor())
+                .addKeyValue("accessorID", rejection.accessor())
                 .log("{} blocked by ACLs", what);
     }
 

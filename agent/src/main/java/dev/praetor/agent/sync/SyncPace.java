@@ -31,7 +31,7 @@ final class SyncPace {
 
     /** A first failure is often transient: members have not yet heard of this agent, or a server is stopping. */
     static Duration untilFirstRetry(int nodes, RandomGenerator random) {
-        return FIRST_RETRY.plus(untilServerAnswers(nodes, random));
+        return FIRST_RETRY.plus(untilServerResponds(nodes, random));
     }
 
     static Duration untilRetry(SyncSettings settings, RandomGenerator random) {
@@ -42,10 +42,10 @@ final class SyncPace {
      * Returns the jitter after a server becomes available: up to 10 ms per node, to avoid a thundering herd, and capped
      * at 3 s times {@link #scale}.
      */
-    static Duration untilServerAnswers(int nodes, RandomGenerator random) {
-        Duration most = AFTER_SERVER.multipliedBy(scale(nodes));
+    static Duration untilServerResponds(int nodes, RandomGenerator random) {
+        Duration max = AFTER_SERVER.multipliedBy(scale(nodes));
         Duration spread = FOR_EACH_NODE.multipliedBy(nodes);
-        return upTo(spread.compareTo(most) < 0 ? spread : most, random);
+        return upTo(spread.compareTo(max) < 0 ? spread : max, random);
     }
 
     /** Returns 0.5 to 1.5 times the interval. */

@@ -114,7 +114,7 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
             LocalService service = local.service(check.check().serviceId());
             HealthCheck known = remote.check(id);
             if (known == null
-                    || !CatalogComparison.checkButOutput(
+                    || !CatalogComparison.checkExceptOutput(
                             check.check(), known, service == null ? null : service.service())) {
                 differing.add(id);
             } else if (!check.check().output().equals(known.output())) {
@@ -136,14 +136,14 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
                 } else if (known == null
                         || rules.isUnsure().test(service)
                         || !CatalogComparison.service(service.service(), known)) {
-                    written.add(new SyncStep.PushService(service, takeAlong(service)));
+                    written.add(new SyncStep.PushService(service, includedChecks(service)));
                 }
             }
             written.addAll(removed);
             return written;
         }
 
-        private List<LocalCheck> takeAlong(LocalService service) {
+        private List<LocalCheck> includedChecks(LocalService service) {
             List<LocalCheck> along = new ArrayList<>();
             for (LocalCheck check : local.checksOf(service.id())) {
                 if (hasSameToken(check, service) && differing.remove(check.id())) {

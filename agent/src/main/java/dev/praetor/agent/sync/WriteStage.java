@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WriteStage {
 
-    private static final int WRITES_AT_ONCE = 16;
+    private static final int MAX_CONCURRENT_WRITES = 16;
 
     private final Queue<SyncStep> rest;
     private final Writer writer;
@@ -51,7 +51,7 @@ final class WriteStage {
             }
             running = true;
         }
-        while (goesOn()) {
+        while (shouldContinue()) {
             for (SyncStep step = next(); step != null; step = next()) {
                 writer.write(step, this::written);
             }
@@ -59,14 +59,14 @@ final class WriteStage {
         endWhenDone();
     }
 
-    private synchronized boolean goesOn() {
+    private synchronized boolean shouldContinue() {
         running = runAgain;
         runAgain = false;
         return running;
     }
 
     private synchronized @Nullable SyncStep next() {
-        if (underWay >= WRITES_AT_ONCE || rest.isEmpty()) {
+        if (underWay >= MAX_CONCURRENT_WRITES || rest.isEmpty()) {
             return null;
         }
         underWay++;

@@ -9,14 +9,14 @@ public final class AclTelemetry implements AclObserver {
 
     private final Metrics metrics;
     private final Sample resolved;
-    private final Sample remembered;
-    private final Sample asked;
+    private final Sample cacheHits;
+    private final Sample cacheMisses;
 
     public AclTelemetry(Metrics metrics) {
         this.metrics = metrics;
         resolved = metrics.sample("acl.ResolveToken");
-        remembered = metrics.counter("acl.token.cache_hit");
-        asked = metrics.counter("acl.token.cache_miss");
+        cacheHits = metrics.counter("acl.token.cache_hit");
+        cacheMisses = metrics.counter("acl.token.cache_miss");
     }
 
     @Override
@@ -25,13 +25,13 @@ public final class AclTelemetry implements AclObserver {
     }
 
     @Override
-    public void remembered() {
-        remembered.increment();
+    public void cacheHit() {
+        cacheHits.increment();
     }
 
     @Override
-    public void asked() {
-        asked.increment();
+    public void cacheMiss() {
+        cacheMisses.increment();
     }
 
     @Override

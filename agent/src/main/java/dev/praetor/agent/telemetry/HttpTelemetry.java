@@ -34,7 +34,7 @@ public final class HttpTelemetry implements RequestObserver {
     }
 
     @Override
-    public void answered(Request request, String pattern, String escapedPath, String query, long nanoseconds) {
+    public void responded(Request request, String pattern, String escapedPath, String query, long nanoseconds) {
         time(request.method(), pattern, nanoseconds / 1e6);
         if (log.isDebugEnabled()) {
             log.atDebug()

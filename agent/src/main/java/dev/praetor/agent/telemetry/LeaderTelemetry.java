@@ -28,7 +28,7 @@ public final class LeaderTelemetry implements LeaderObserver {
     }
 
     @Override
-    public void took(Work work, long tookNanos) {
+    public void recordDuration(Work work, long tookNanos) {
         Objects.requireNonNull(samples.get(work)).add(tookNanos / 1e6);
         if (work == Work.BARRIER) {
             barriers.increment();
@@ -36,17 +36,17 @@ public final class LeaderTelemetry implements LeaderObserver {
     }
 
     @Override
-    public void copied(String kind, @Unsigned long index) {
-        setCopied(kind, true);
+    public void replicated(String kind, @Unsigned long index) {
+        setReplicationStatus(kind, true);
         metrics.gauge("leader.replication." + kind + ".index").set((double) index);
     }
 
     @Override
-    public void notCopied(String kind) {
-        setCopied(kind, false);
+    public void replicationFailed(String kind) {
+        setReplicationStatus(kind, false);
     }
 
-    private void setCopied(String kind, boolean isEqual) {
+    private void setReplicationStatus(String kind, boolean isEqual) {
         metrics.gauge("leader.replication." + kind + ".status").set(isEqual ? 1 : 0);
     }
 }

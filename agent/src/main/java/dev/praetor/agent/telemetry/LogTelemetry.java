@@ -6,7 +6,7 @@ import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
 import dev.praetor.consensus.RaftObserver;
 import dev.praetor.model.request.RestoreRequest;
-import dev.praetor.server.LogObserver;
+import dev.praetor.server.module.LogObserver;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
 import java.util.HashMap;

@@ -4,11 +4,11 @@ import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.ServiceSpecificRequest;
-import dev.praetor.server.route.AllMethods;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.AllMethods;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -14,37 +14,37 @@ final class RaftTelemetry implements RaftObserver {
     private final Sample appends;
     private final Sample entriesWritten;
     private final Sample bytesWritten;
-    private final Sample ownAppends;
-    private final Gauge ownEntries;
-    private final Sample othersAppends;
-    private final Sample frontCut;
-    private final Sample tailCut;
+    private final Sample leaderAppends;
+    private final Gauge leaderEntries;
+    private final Sample followerAppends;
+    private final Sample headTruncations;
+    private final Sample tailTruncations;
     private final Sample taken;
     private final Sample written;
     private final Sample read;
     private final Gauge lastRead;
     private final Sample reads;
     private final Sample readTime;
-    private final Sample leaderUnheard;
-    private final Sample majorityUnheard;
+    private final Sample heartbeatTimeouts;
+    private final Sample leaseTimeouts;
 
     RaftTelemetry(Metrics metrics) {
         appends = metrics.counter("raft.wal.log_appends");
         entriesWritten = metrics.counter("raft.wal.log_entries_written");
         bytesWritten = metrics.counter("raft.wal.log_entry_bytes_written");
-        ownAppends = metrics.sample("raft.leader.dispatchLog");
-        ownEntries = metrics.gauge("raft.leader.dispatchNumLogs");
-        othersAppends = metrics.sample("raft.rpc.appendEntries.storeLogs");
-        frontCut = metrics.counter("raft.wal.head_truncations");
-        tailCut = metrics.counter("raft.wal.tail_truncations");
+        leaderAppends = metrics.sample("raft.leader.dispatchLog");
+        leaderEntries = metrics.gauge("raft.leader.dispatchNumLogs");
+        followerAppends = metrics.sample("raft.rpc.appendEntries.storeLogs");
+        headTruncations = metrics.counter("raft.wal.head_truncations");
+        tailTruncations = metrics.counter("raft.wal.tail_truncations");
         taken = metrics.sample("raft.snapshot.takeSnapshot");
         written = metrics.sample("raft.snapshot.persist");
         read = metrics.sample("raft.fsm.restore");
         lastRead = metrics.gauge("raft.fsm.lastRestoreDuration");
         reads = metrics.counter("raft.verify_leader");
         readTime = metrics.sample("rpc.consistentRead");
-        leaderUnheard = metrics.counter("raft.transition.heartbeat_timeout");
-        majorityUnheard = metrics.counter("raft.transition.leader_lease_timeout");
+        heartbeatTimeouts = metrics.counter("raft.transition.heartbeat_timeout");
+        leaseTimeouts = metrics.counter("raft.transition.leader_lease_timeout");
     }
 
     @Override
@@ -52,15 +52,15 @@ final class RaftTelemetry implements RaftObserver {
         appends.increment();
         entriesWritten.add(entries);
         bytesWritten.add((double) bytes);
-        (leading ? ownAppends : othersAppends).add(tookNanos / 1e6);
+        (leading ? leaderAppends : followerAppends).add(tookNanos / 1e6);
         if (leading) {
-            ownEntries.set(entries);
+            leaderEntries.set(entries);
         }
     }
 
     @Override
     public void truncated(boolean front) {
-        (front ? frontCut : tailCut).increment();
+        (front ? headTruncations : tailTruncations).increment();
     }
 
     @Override
@@ -86,12 +86,12 @@ final class RaftTelemetry implements RaftObserver {
     }
 
     @Override
-    public void leaderUnheard() {
-        leaderUnheard.increment();
+    public void leaderContactLost() {
+        heartbeatTimeouts.increment();
     }
 
     @Override
-    public void majorityUnheard() {
-        majorityUnheard.increment();
+    public void quorumContactLost() {
+        leaseTimeouts.increment();
     }
 }

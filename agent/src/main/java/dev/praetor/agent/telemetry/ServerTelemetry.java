@@ -67,10 +67,10 @@ public final class ServerTelemetry implements Runnable {
         List<Member> members = lan.members();
         servers.set(withRole(members, ServerMember.ROLE));
         clients.set(withRole(members, "node"));
-        AutopilotOverview overview = server.servers();
+        AutopilotOverview overview = server.serverHealth();
         tolerance.set(overview.failureTolerance());
         healthy.set(overview.healthy() ? 1 : 0);
-        waiting.set(server.watches().figures().waiters());
+        waiting.set(server.watches().metrics().waiters());
         expiring.set(server.expiringSessions());
         state.collect(log.snapshot());
     }

@@ -25,7 +25,7 @@ public final class CertificateExpiryMonitor {
     private static final Logger log = LoggerFactory.getLogger("agent.tls");
     private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
 
-    private final Supplier<List<CertificateTerm>> terms;
+    private final Supplier<List<CertificateExpiry>> terms;
     private final Clock clock;
     private final Timers timers;
     private final Metrics metrics;
@@ -36,7 +36,7 @@ public final class CertificateExpiryMonitor {
      * @param terms supplies the validity periods of the most recently loaded certificate files
      */
     public CertificateExpiryMonitor(
-            Supplier<List<CertificateTerm>> terms, Clock clock, Timers timers, Metrics metrics) {
+            Supplier<List<CertificateExpiry>> terms, Clock clock, Timers timers, Metrics metrics) {
         this.terms = terms;
         this.clock = clock;
         this.timers = timers;
@@ -56,7 +56,7 @@ public final class CertificateExpiryMonitor {
 
     /** Logs a warning for each certificate file that has expired or expires soon. */
     public void warn() {
-        for (CertificateTerm each : terms.get()) {
+        for (CertificateExpiry each : terms.get()) {
             String notice = each.notice(now());
             if (notice != null) {
                 log.warn(notice);
@@ -65,7 +65,7 @@ public final class CertificateExpiryMonitor {
     }
 
     private void measure() {
-        CertificateTerm first = first();
+        CertificateExpiry first = first();
         if (first != null) {
             Gauge expiry = metrics.gauge("agent.tls.cert.expiry");
             expiry.set((double) Duration.between(now(), first.end()).toSeconds());
@@ -77,7 +77,7 @@ public final class CertificateExpiryMonitor {
      */
     public SortedMap<String, String> stats() {
         SortedMap<String, String> stats = new TreeMap<>();
-        CertificateTerm first = first();
+        CertificateExpiry first = first();
         if (first != null) {
             stats.put("cert_expiry", first.end().toString());
             stats.put("cert_state", first.isExpired(now()) ? "expired" : "valid");
@@ -86,10 +86,10 @@ public final class CertificateExpiryMonitor {
     }
 
     /** Returns the agent's own certificate with the earliest expiry. */
-    private @Nullable CertificateTerm first() {
+    private @Nullable CertificateExpiry first() {
         return terms.get().stream()
                 .filter(each -> each.setting().equals("cert_file"))
-                .min(Comparator.comparing(CertificateTerm::end))
+                .min(Comparator.comparing(CertificateExpiry::end))
                 .orElse(null);
     }
 

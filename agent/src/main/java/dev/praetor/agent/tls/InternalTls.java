@@ -53,55 +53,48 @@ public final class InternalTls implements TransportSecurity {
     private final ClientTrust clients;
 
     /** The expiry of this agent's certificate; {@code null} without one. */
-    private final @Nullable CertificateTerm term;
+    private final @Nullable CertificateExpiry term;
 
     private InternalTls(
-            TlsConfig config,
-            String datacenter,
-            String domain,
-            @Nullable Identity identity,
-            List<X509Certificate> authorities)
+            TlsConfig config, String datacenter, String domain, @Nullable Identity identity, List<X509Certificate> cas)
             throws TlsException {
         this.config = config.internalRpc();
         this.serverName = config.serverName();
         this.datacenter = datacenter;
         this.domain = domain;
-        this.offered = identity != null && !authorities.isEmpty();
-        this.clients = ClientTrust.of(authorities);
+        this.offered = identity != null && !cas.isEmpty();
+        this.clients = ClientTrust.of(cas);
         this.term = identity == null
                 ? null
-                : CertificateTerm.ofChain(config.internalRpc().certificateFile(), identity.chain());
+                : CertificateExpiry.ofChain(config.internalRpc().certificateFile(), identity.chain());
         this.strict = identity == null ? null : engines(identity, clients);
         this.lenient = identity == null ? null : engines(identity, new TrustAll());
-        this.outgoing = this.config.verifyOutgoing() ? engines(identity, servers(authorities)) : null;
+        this.outgoing = this.config.verifyOutgoing() ? engines(identity, servers(cas)) : null;
     }
 
     /**
      * Creates the RPC TLS configuration.
      *
      * @param identity the client and server certificate, or {@code null}
-     * @param authorities the trusted CAs
+     * @param cas the trusted CAs
      * @param domain the DNS domain, without leading or trailing dots
      */
     public static InternalTls of(
-            TlsConfig config,
-            String datacenter,
-            String domain,
-            @Nullable Identity identity,
-            List<X509Certificate> authorities)
+            TlsConfig config, String datacenter, String domain, @Nullable Identity identity, List<X509Certificate> cas)
             throws TlsException {
-        return new InternalTls(config, datacenter, domain, identity, List.copyOf(authorities));
+        return new InternalTls(config, datacenter, domain, identity, List.copyOf(cas));
     }
 
-    private X509ExtendedTrustManager servers(List<X509Certificate> authorities) throws TlsException {
+    private X509ExtendedTrustManager servers(List<X509Certificate> cas) throws TlsException {
         if (config.verifyServerHostname()) {
-            return ServerTrust.of(authorities);
+            return ServerTrust.of(cas);
         }
-        return ServerTrust.ofAnyName(authorities);
+        return ServerTrust.ofAnyName(cas);
     }
 
     private TlsEngines engines(@Nullable Identity identity, X509ExtendedTrustManager trust) throws TlsException {
-        return TlsEngines.judging(identity, trust, config.minimumVersion().protocolsFromHere(), config.cipherSuites());
+        return TlsEngines.verifyingWith(
+                identity, trust, config.minimumVersion().protocolsFromHere(), config.cipherSuites());
     }
 
     /** Returns whether there is a certificate, which servers advertise with the {@code use_tls} tag. */
@@ -175,7 +168,7 @@ public final class InternalTls implements TransportSecurity {
     }
 
     @Override
-    public @Nullable String serverRefusal(@Nullable SSLSession session) {
+    public @Nullable String serverRejection(@Nullable SSLSession session) {
         if (!config.verifyServerHostname()) {
             return null;
         }
@@ -193,7 +186,7 @@ public final class InternalTls implements TransportSecurity {
         }
         try {
             Certificate[] shown = session.getPeerCertificates();
-            return clients.refusal(Arrays.copyOf(shown, shown.length, X509Certificate[].class), name);
+            return clients.rejection(Arrays.copyOf(shown, shown.length, X509Certificate[].class), name);
         } catch (SSLPeerUnverifiedException nothing) {
             return "client didn't provide a certificate";
         }

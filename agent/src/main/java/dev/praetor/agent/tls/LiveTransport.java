@@ -51,7 +51,7 @@ public final class LiveTransport implements TransportSecurity {
     }
 
     @Override
-    public @Nullable String serverRefusal(@Nullable SSLSession session) {
-        return current.get().serverRefusal(session);
+    public @Nullable String serverRejection(@Nullable SSLSession session) {
+        return current.get().serverRejection(session);
     }
 }

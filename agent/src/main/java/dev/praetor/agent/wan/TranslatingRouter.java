@@ -2,11 +2,11 @@ package dev.praetor.agent.wan;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -20,18 +20,18 @@ public record TranslatingRouter(Router router, String datacenter, BooleanSupplie
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         Reply<RpcResponse<R>> reply = router.call(method, request, caller);
-        return isOn.getAsBoolean() ? reply.map(answer -> translated(method, request, answer)) : reply;
+        return isOn.getAsBoolean() ? reply.map(response -> translated(method, request, response)) : reply;
     }
 
     /** Translates a response, which may come from the agent cache. */
-    public <Q, R> RpcResponse<R> translated(Method<Q, R> method, Q request, RpcResponse<R> answer) {
+    public <Q, R> RpcResponse<R> translated(Method<Q, R> method, Q request, RpcResponse<R> response) {
         // A prepared query may have failed over to another datacenter.
-        String from = answer.value() instanceof PreparedQueryExecuteResponse found
+        String from = response.value() instanceof PreparedQueryExecuteResponse found
                 ? found.datacenter()
                 : method.routing().datacenter().apply(request);
         boolean isOurs = from.isEmpty() || from.equals(datacenter);
         return isOurs || !isOn.getAsBoolean()
-                ? answer
-                : new RpcResponse<>(WanAddresses.in(answer.value()), Encodings.NONE);
+                ? response
+                : new RpcResponse<>(WanAddresses.in(response.value()), Encodings.NONE);
     }
 }

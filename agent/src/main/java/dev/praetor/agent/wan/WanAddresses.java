@@ -30,9 +30,9 @@ public final class WanAddresses {
 
     /** Returns a translated response, or the same response if it has no addresses. */
     @SuppressWarnings("unchecked") // each branch preserves the response type
-    static <R> R in(R answer) {
+    static <R> R in(R response) {
         return (R)
-                switch (answer) {
+                switch (response) {
                     case IndexedCheckServiceNodes found ->
                         new IndexedCheckServiceNodes(each(found.nodes(), WanAddresses::instance), found.meta());
                     case PreparedQueryExecuteResponse found ->
@@ -51,7 +51,7 @@ public final class WanAddresses {
                                         each(found.nodeServices().services(), WanAddresses::service)),
                                 found.removals(),
                                 found.meta());
-                    default -> answer;
+                    default -> response;
                 };
     }
 
@@ -86,10 +86,10 @@ public final class WanAddresses {
      * WAN addresses.
      */
     public static Node forNames(Node node) {
-        WanTags wide = ofNode(node.taggedAddresses(), node.address());
+        WanTags wan = ofNode(node.taggedAddresses(), node.address());
         Map<String, String> tagged = new LinkedHashMap<>();
-        tagged.put(WanTags.LAN_4, wide.four() == null ? wide.plain() : wide.four());
-        tagged.put(WanTags.LAN_6, wide.six() == null ? wide.plain() : wide.six());
+        tagged.put(WanTags.LAN_4, wan.four() == null ? wan.plain() : wan.four());
+        tagged.put(WanTags.LAN_6, wan.six() == null ? wan.plain() : wan.six());
         return NodeBuilder.from(node).taggedAddresses(tagged).build();
     }
 
@@ -102,10 +102,10 @@ public final class WanAddresses {
     }
 
     private static NodeService forNames(NodeService service) {
-        WanTags wide = ofService(service.taggedAddresses(), service.address());
+        WanTags wan = ofService(service.taggedAddresses(), service.address());
         Map<String, ServiceAddress> tagged = new LinkedHashMap<>();
-        tagged.put(WanTags.LAN_4, new ServiceAddress(wide.four() == null ? wide.plain() : wide.four(), 0));
-        tagged.put(WanTags.LAN_6, new ServiceAddress(wide.six() == null ? wide.plain() : wide.six(), 0));
+        tagged.put(WanTags.LAN_4, new ServiceAddress(wan.four() == null ? wan.plain() : wan.four(), 0));
+        tagged.put(WanTags.LAN_6, new ServiceAddress(wan.six() == null ? wan.plain() : wan.six(), 0));
         return NodeServiceBuilder.from(service)
                 .taggedAddresses(tagged)
                 .port(port(service.taggedAddresses(), service.port()))
@@ -149,7 +149,7 @@ public final class WanAddresses {
     }
 
     private static int port(@Nullable Map<String, ServiceAddress> tagged, int port) {
-        ServiceAddress wide = tagged == null ? null : tagged.get(WanTags.WAN);
-        return wide == null || wide.port() == 0 ? port : wide.port();
+        ServiceAddress wan = tagged == null ? null : tagged.get(WanTags.WAN);
+        return wan == null || wan.port() == 0 ? port : wan.port();
     }
 }

@@ -32,8 +32,8 @@ record WanTags(@Nullable String six, @Nullable String four, String plain) {
     }
 
     /** A WAN tag wins even if it is empty, in which case there is no address. */
-    private static @Nullable String either(@Nullable String wide, @Nullable String local) {
-        String chosen = wide == null ? local : wide;
+    private static @Nullable String either(@Nullable String wan, @Nullable String local) {
+        String chosen = wan == null ? local : wan;
         return chosen == null || chosen.isEmpty() ? null : chosen;
     }
 

@@ -50,7 +50,7 @@ public final class AgentWatches implements AutoCloseable {
         }
         running = watches.stream()
                 .map(watch -> Thread.ofVirtual()
-                        .name("watch-" + watch.plan().question().type())
+                        .name("watch-" + watch.plan().request().type())
                         .start(() -> run(watch)))
                 .toList();
     }
@@ -64,9 +64,9 @@ public final class AgentWatches implements AutoCloseable {
     }
 
     private WatchLoop.Handler handler(ConfiguredWatch watch) {
-        String type = watch.plan().question().type();
+        String type = watch.plan().request().type();
         // agent_service blocks on a hash instead of an index, so its handlers get 0.
-        boolean indexed = !watch.plan().question().waitsForHash();
+        boolean indexed = !watch.plan().request().waitsForHash();
         HttpHandlerSettings settings = watch.http();
         HttpHandler http = settings == null ? null : new HttpHandler(settings, caller);
         ScriptHandler script = script(watch);
@@ -75,9 +75,9 @@ public final class AgentWatches implements AutoCloseable {
             public boolean changed(String index, byte[] result) throws InterruptedException {
                 String shown = indexed ? index : "0";
                 if (http != null) {
-                    http.tell(shown, result);
+                    http.deliver(shown, result);
                 } else if (script != null) {
-                    script.tell(shown, result);
+                    script.deliver(shown, result);
                 }
                 return true;
             }

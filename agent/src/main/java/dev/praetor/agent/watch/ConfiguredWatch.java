@@ -52,9 +52,9 @@ public record ConfiguredWatch(
             throw new WatchException(
                     "Failed to parse watch (" + GoSyntax.print(parameters.remaining()) + "): " + wrong.getMessage());
         }
-        WatchForm form = plan.question().form();
-        if (form == WatchForm.CONNECT_ROOTS || form == WatchForm.CONNECT_LEAF) {
-            throw new WatchException("Watch type " + plan.question().type() + " is not allowed in agent config");
+        WatchFormat form = plan.request().form();
+        if (form == WatchFormat.CONNECT_ROOTS || form == WatchFormat.CONNECT_LEAF) {
+            throw new WatchException("Watch type " + plan.request().type() + " is not allowed in agent config");
         }
         return handled(plan, warnings);
     }

@@ -24,24 +24,24 @@ final class HttpHandler {
         this.caller = caller;
     }
 
-    void tell(String index, byte[] result) {
+    void deliver(String index, byte[] result) {
         switch (caller.call(call(index, result))) {
             case HttpCaller.Result.Failed(String text) ->
                 log.atError()
                         .addKeyValue("watch", RedactedUrl.of(settings.path()))
                         .addKeyValue("error", text)
                         .log("Failed to invoke http watch handler");
-            case HttpCaller.Result.Answered answer -> {
-                if (answer.code() >= 200 && answer.code() <= 299) {
+            case HttpCaller.Result.Answered response -> {
+                if (response.code() >= 200 && response.code() <= 299) {
                     log.atTrace()
                             .addKeyValue("watch", RedactedUrl.of(settings.path()))
-                            .addKeyValue("output", answer.output())
+                            .addKeyValue("output", response.output())
                             .log("http watch handler output");
                 } else {
                     log.atError()
                             .addKeyValue("watch", RedactedUrl.of(settings.path()))
-                            .addKeyValue("status", answer.status())
-                            .addKeyValue("output", answer.output())
+                            .addKeyValue("status", response.status())
+                            .addKeyValue("output", response.output())
                             .log("http watch handler failed with output");
                 }
             }

@@ -96,26 +96,26 @@ public record HttpHandlerSettings(
                 errors.add("'" + shown + "': source data must be an array or slice, got " + kind(entry.getValue()));
                 continue;
             }
-            List<String> texts = new ArrayList<>();
+            List<String> strings = new ArrayList<>();
             for (Object value : values) {
                 if (value instanceof String text) {
-                    texts.add(text);
+                    strings.add(text);
                 } else if (value != null) {
-                    errors.add(unexpected(shown + "[" + texts.size() + "]", "string", value));
+                    errors.add(unexpected(shown + "[" + strings.size() + "]", "string", value));
                 }
             }
-            header.put(name, texts);
+            header.put(name, strings);
         }
         return header;
     }
 
-    private static String unexpected(String name, String wanted, Object value) {
+    private static String unexpected(String name, String expected, Object value) {
         String shown = value instanceof Map<?, ?> || value instanceof List<?> ? goType(value) : kind(value);
         String text = value instanceof JsonNumber || value instanceof Number || value instanceof Boolean
                 ? GoSyntax.print(value)
                 : value instanceof String given ? given : GoSyntax.print(value);
-        return "'" + name + "' expected type '" + wanted + "', got unconvertible type '" + shown + "', value: '" + text
-                + "'";
+        return "'" + name + "' expected type '" + expected + "', got unconvertible type '" + shown + "', value: '"
+                + text + "'";
     }
 
     private static String goType(Object value) {

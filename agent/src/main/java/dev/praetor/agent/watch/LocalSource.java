@@ -25,23 +25,23 @@ final class LocalSource implements WatchSource {
     }
 
     @Override
-    public WatchResponse ask(WatchPlan plan, String last) throws InterruptedException {
-        WatchQuery question = plan.question();
+    public WatchResponse call(WatchPlan plan, String last) throws InterruptedException {
+        WatchQuery request = plan.request();
         List<InternalCalls.Parameter> parameters = new ArrayList<>();
-        question.parameters().forEach(each -> parameters.add(new InternalCalls.Parameter(each.name(), each.value())));
+        request.parameters().forEach(each -> parameters.add(new InternalCalls.Parameter(each.name(), each.value())));
         if (!plan.datacenter().isEmpty()) {
             parameters.add(new InternalCalls.Parameter("dc", plan.datacenter()));
         }
         if (!last.isEmpty()) {
-            parameters.add(new InternalCalls.Parameter(question.waitsForHash() ? "hash" : "index", last));
+            parameters.add(new InternalCalls.Parameter(request.waitsForHash() ? "hash" : "index", last));
         }
         String token = plan.token().isEmpty() ? defaultToken.get() : plan.token();
-        Reply<Response> reply = calls.get(question.path(), parameters, token);
-        BlockingQueue<Outcome<Response>> answers = new ArrayBlockingQueue<>(1);
-        reply.whenDone(answers::add);
+        Reply<Response> reply = calls.get(request.path(), parameters, token);
+        BlockingQueue<Outcome<Response>> responses = new ArrayBlockingQueue<>(1);
+        reply.whenDone(responses::add);
         try {
-            return switch (answers.take()) {
-                case Outcome.Success<Response> success -> answer(success.value());
+            return switch (responses.take()) {
+                case Outcome.Success<Response> success -> response(success.value());
                 case Outcome.Failure<Response> failure -> throw new IllegalStateException(failure.cause());
             };
         } catch (InterruptedException stopped) {
@@ -50,7 +50,7 @@ final class LocalSource implements WatchSource {
         }
     }
 
-    private static WatchResponse answer(Response response) {
+    private static WatchResponse response(Response response) {
         return new WatchResponse(
                 response.status(),
                 header(response, "X-Consul-Index"),

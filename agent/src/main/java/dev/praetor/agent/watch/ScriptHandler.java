@@ -2,8 +2,8 @@ package dev.praetor.agent.watch;
 
 import dev.praetor.agent.check.ProgramOutput;
 import dev.praetor.base.go.GoExec;
-import dev.praetor.base.process.Program;
-import dev.praetor.base.process.ProgramStreams;
+import dev.praetor.base.process.ChildProcess;
+import dev.praetor.base.process.ProcessStreams;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -38,7 +38,7 @@ final class ScriptHandler {
      * Runs the program and waits for it. If this thread is interrupted, the program continues and its output is still
      * logged.
      */
-    void tell(String index, byte[] result) throws InterruptedException {
+    void deliver(String index, byte[] result) throws InterruptedException {
         Thread.ofVirtual().name("watch-handler").start(() -> run(index, result)).join();
     }
 
@@ -54,8 +54,8 @@ final class ScriptHandler {
         byte[] line = Arrays.copyOf(result, result.length + 1);
         line[result.length] = '\n';
         ProgramOutput output = new ProgramOutput(OUTPUT_MAXIMUM);
-        ProgramStreams streams = new ProgramStreams.Piped(line, output);
-        try (Program program = Program.start(command, Map.of("CONSUL_INDEX", index), streams)) {
+        ProcessStreams streams = new ProcessStreams.Piped(line, output);
+        try (ChildProcess program = ChildProcess.start(command, Map.of("CONSUL_INDEX", index), streams)) {
             int status = program.await();
             if (status != 0) {
                 failed(GoExec.exitText(status));

@@ -37,11 +37,11 @@ public final class WatchLoop {
 
     /** Returns when the handler ends the watch. */
     public void run() throws InterruptedException {
-        WatchProgress progress = new WatchProgress(plan.question());
+        WatchProgress progress = new WatchProgress(plan.request());
         boolean goesOn = true;
         while (goesOn) {
             try {
-                goesOn = step(ask(progress));
+                goesOn = step(call(progress));
             } catch (RuntimeException | Error cause) {
                 // Retry after any failure, or the handler would miss all later changes.
                 goesOn = step(progress.failed(cause.toString()));
@@ -62,13 +62,13 @@ public final class WatchLoop {
         };
     }
 
-    private WatchProgress.Step ask(WatchProgress progress) throws InterruptedException {
-        String refusal = plan.question().refusal();
-        if (!refusal.isEmpty()) {
-            return progress.failed(refusal);
+    private WatchProgress.Step call(WatchProgress progress) throws InterruptedException {
+        String rejection = plan.request().rejection();
+        if (!rejection.isEmpty()) {
+            return progress.failed(rejection);
         }
         try {
-            return progress.answered(source.ask(plan, progress.last()));
+            return progress.responded(source.call(plan, progress.last()));
         } catch (IOException noAnswer) {
             return progress.failed(String.valueOf(noAnswer.getMessage()));
         }

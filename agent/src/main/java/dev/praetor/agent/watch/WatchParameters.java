@@ -47,7 +47,7 @@ final class WatchParameters {
     }
 
     /** Returns a string or a list of strings as a list. */
-    List<String> texts(String name) throws WatchException {
+    List<String> strings(String name) throws WatchException {
         if (!has(name)) {
             return List.of();
         }
@@ -59,15 +59,15 @@ final class WatchParameters {
         if (!(value instanceof List<?> list)) {
             throw new WatchException("Expecting " + name + " to be a string or []string");
         }
-        List<String> texts = new ArrayList<>();
+        List<String> strings = new ArrayList<>();
         for (Object item : list) {
             if (!(item instanceof String text)) {
-                throw new WatchException("Index " + texts.size() + " of " + name + " expected to be string");
+                throw new WatchException("Index " + strings.size() + " of " + name + " expected to be string");
             }
-            texts.add(text);
+            strings.add(text);
         }
         remaining.remove(name);
-        return texts;
+        return strings;
     }
 
     /** Returns a raw value without removing it. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record WatchPlan(
         String datacenter,
         String token,
-        WatchQuery question,
+        WatchQuery request,
         @Nullable HttpHandlerSettings http,
         Map<String, @Nullable Object> exempt) {
 
@@ -37,7 +37,7 @@ public record WatchPlan(
         if (parameters.text("handler_type").equals("http")) {
             http = httpHandler(parameters);
         }
-        WatchQuery question = WatchQueries.of(type, parameters);
+        WatchQuery request = WatchQueries.of(type, parameters);
         Map<String, @Nullable Object> kept = new TreeMap<>();
         for (String name : exempt) {
             if (parameters.has(name)) {
@@ -48,7 +48,7 @@ public record WatchPlan(
             throw new WatchException("Invalid parameters: ["
                     + String.join(" ", parameters.remaining().keySet()) + "]");
         }
-        return new WatchPlan(datacenter, token, question, http, kept);
+        return new WatchPlan(datacenter, token, request, http, kept);
     }
 
     /** Parses a watch without exempt parameters, such as one from the command line. */
@@ -72,6 +72,6 @@ public record WatchPlan(
     /** Omits the token. */
     @Override
     public String toString() {
-        return "WatchPlan[" + question.type() + "]";
+        return "WatchPlan[" + request.type() + "]";
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class WatchProgress {
 
     private static final Duration RETRY = Duration.ofSeconds(5);
-    private static final Duration LONGEST_RETRY = Duration.ofMinutes(3);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(3);
 
     /** What to do next. */
     sealed interface Step {
@@ -32,13 +32,13 @@ final class WatchProgress {
         record Retry(String error, Duration pause) implements Step {}
     }
 
-    private final WatchQuery question;
+    private final WatchQuery request;
     private String last = "";
     private byte @Nullable [] lastResult;
     private int failures;
 
-    WatchProgress(WatchQuery question) {
-        this.question = question;
+    WatchProgress(WatchQuery request) {
+        this.request = request;
     }
 
     /** Returns the index or hash to block on, or an empty string to read the current state. */
@@ -50,33 +50,34 @@ final class WatchProgress {
         failures++;
         last = "";
         Duration pause = RETRY.multipliedBy(Math.min((long) failures * failures, 100));
-        return new Step.Retry(error, pause.compareTo(LONGEST_RETRY) > 0 ? LONGEST_RETRY : pause);
+        return new Step.Retry(error, pause.compareTo(MAX_RETRY_DELAY) > 0 ? MAX_RETRY_DELAY : pause);
     }
 
-    Step answered(WatchResponse answer) {
-        boolean missing = answer.status() == 404 && question.mayBeMissing();
-        if (answer.status() != 200 && !missing) {
-            String text = new String(answer.body(), StandardCharsets.UTF_8);
+    Step responded(WatchResponse response) {
+        boolean missing = response.status() == 404 && request.mayBeMissing();
+        if (response.status() != 200 && !missing) {
+            String text = new String(response.body(), StandardCharsets.UTF_8);
             String trimmed = text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
-            return failed("Unexpected response code: " + answer.status() + " (" + trimmed + ")");
+            return failed("Unexpected response code: " + response.status() + " (" + trimmed + ")");
         }
         Object parsed;
         try {
-            parsed = missing ? null : JsonTree.parse(answer.body());
+            parsed = missing ? null : JsonTree.parse(response.body());
         } catch (JsonSyntaxException broken) {
             return failed(String.valueOf(broken.getMessage()));
         }
         failures = 0;
-        String next = question.waitsForHash() ? answer.hash() : answer.index().isEmpty() ? "0" : answer.index();
+        String next =
+                request.waitsForHash() ? response.hash() : response.index().isEmpty() ? "0" : response.index();
         if (next.equals(last)) {
             return new Step.Again();
         }
         String before = last;
         last = next;
-        if (question.form() == WatchForm.EVENTS && parsed instanceof List<?> events) {
+        if (request.form() == WatchFormat.EVENTS && parsed instanceof List<?> events) {
             parsed = after(before, events);
         }
-        byte[] result = question.form().render(parsed);
+        byte[] result = request.form().render(parsed);
         if (!before.isEmpty() && Arrays.equals(result, lastResult)) {
             return new Step.Again();
         }

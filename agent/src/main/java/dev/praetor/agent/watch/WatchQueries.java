@@ -13,22 +13,25 @@ final class WatchQueries {
         return switch (type) {
             case "key" -> key(parameters);
             case "keyprefix" -> keyPrefix(parameters);
-            case "services" -> list(type, "/v1/catalog/services", parameters, WatchForm.SERVICES);
-            case "nodes" -> list(type, "/v1/catalog/nodes", parameters, WatchForm.NODES);
+            case "services" -> list(type, "/v1/catalog/services", parameters, WatchFormat.SERVICES);
+            case "nodes" -> list(type, "/v1/catalog/nodes", parameters, WatchFormat.NODES);
             case "service" -> service(parameters);
             case "checks" -> checks(parameters);
             case "event" -> event(parameters);
             case "connect_roots" ->
-                new WatchQuery(type, "/v1/agent/connect/ca/roots", List.of(), WatchForm.CONNECT_ROOTS);
+                new WatchQuery(type, "/v1/agent/connect/ca/roots", List.of(), WatchFormat.CONNECT_ROOTS);
             case "connect_leaf" ->
                 new WatchQuery(
                         type,
                         "/v1/agent/connect/ca/leaf/" + parameters.text("service"),
                         List.of(),
-                        WatchForm.CONNECT_LEAF);
+                        WatchFormat.CONNECT_LEAF);
             case "agent_service" ->
                 new WatchQuery(
-                        type, "/v1/agent/service/" + parameters.text("service_id"), List.of(), WatchForm.AGENT_SERVICE);
+                        type,
+                        "/v1/agent/service/" + parameters.text("service_id"),
+                        List.of(),
+                        WatchFormat.AGENT_SERVICE);
             default -> throw new WatchException("Unsupported watch type: " + type);
         };
     }
@@ -36,21 +39,21 @@ final class WatchQueries {
     private static WatchQuery key(WatchParameters parameters) throws WatchException {
         List<Parameter> query = stale(parameters);
         String key = required("key", parameters);
-        return new WatchQuery("key", "/v1/kv/" + withoutSlash(key), query, WatchForm.KEY);
+        return new WatchQuery("key", "/v1/kv/" + withoutSlash(key), query, WatchFormat.KEY);
     }
 
     private static WatchQuery keyPrefix(WatchParameters parameters) throws WatchException {
         List<Parameter> query = stale(parameters);
         String prefix = required("prefix", parameters);
         query.add(new Parameter("recurse", ""));
-        return new WatchQuery("keyprefix", "/v1/kv/" + withoutSlash(prefix), query, WatchForm.KEYS);
+        return new WatchQuery("keyprefix", "/v1/kv/" + withoutSlash(prefix), query, WatchFormat.KEYS);
     }
 
     private static String withoutSlash(String key) {
         return key.startsWith("/") ? key.substring(1) : key;
     }
 
-    private static WatchQuery list(String type, String path, WatchParameters parameters, WatchForm form)
+    private static WatchQuery list(String type, String path, WatchParameters parameters, WatchFormat form)
             throws WatchException {
         List<Parameter> query = stale(parameters);
         filter(parameters.text("filter"), query);
@@ -61,14 +64,14 @@ final class WatchQueries {
         List<Parameter> query = stale(parameters);
         String filter = parameters.text("filter");
         String service = required("service", parameters);
-        for (String tag : parameters.texts("tag")) {
+        for (String tag : parameters.strings("tag")) {
             query.add(new Parameter("tag", tag));
         }
         if (parameters.flag("passingonly")) {
             query.add(new Parameter("passing", "1"));
         }
         filter(filter, query);
-        return new WatchQuery("service", "/v1/health/service/" + service, query, WatchForm.SERVICE);
+        return new WatchQuery("service", "/v1/health/service/" + service, query, WatchFormat.SERVICE);
     }
 
     private static WatchQuery checks(WatchParameters parameters) throws WatchException {
@@ -82,13 +85,13 @@ final class WatchQueries {
         String path = service.isEmpty()
                 ? "/v1/health/state/" + (state.isEmpty() ? "any" : state)
                 : "/v1/health/checks/" + service;
-        return new WatchQuery("checks", path, query, WatchForm.CHECKS);
+        return new WatchQuery("checks", path, query, WatchFormat.CHECKS);
     }
 
     private static WatchQuery event(WatchParameters parameters) throws WatchException {
         String name = parameters.text("name");
         List<Parameter> query = name.isEmpty() ? List.of() : List.of(new Parameter("name", name));
-        return new WatchQuery("event", "/v1/event/list", query, WatchForm.EVENTS);
+        return new WatchQuery("event", "/v1/event/list", query, WatchFormat.EVENTS);
     }
 
     private static String required(String name, WatchParameters parameters) throws WatchException {

@@ -11,7 +11,7 @@ import java.util.Set;
  * @param parameters the query parameters, in order
  * @param form the result format
  */
-public record WatchQuery(String type, String path, List<Parameter> parameters, WatchForm form) {
+public record WatchQuery(String type, String path, List<Parameter> parameters, WatchFormat form) {
 
     private static final Set<String> KNOWN_STATES = Set.of("any", "passing", "warning", "critical");
 
@@ -20,14 +20,14 @@ public record WatchQuery(String type, String path, List<Parameter> parameters, W
 
     /** Whether it waits for another hash of the content, not for a later index. */
     public boolean waitsForHash() {
-        return form == WatchForm.AGENT_SERVICE;
+        return form == WatchFormat.AGENT_SERVICE;
     }
 
     /**
      * Returns the error for an unknown health state, which Consul's client reports on every attempt, or an empty
      * string.
      */
-    String refusal() {
+    String rejection() {
         String states = "/v1/health/state/";
         if (!path.startsWith(states)) {
             return "";
@@ -38,6 +38,6 @@ public record WatchQuery(String type, String path, List<Parameter> parameters, W
 
     /** Returns whether a 404 response means an empty result. */
     public boolean mayBeMissing() {
-        return form == WatchForm.KEY || form == WatchForm.KEYS;
+        return form == WatchFormat.KEY || form == WatchFormat.KEYS;
     }
 }

@@ -12,5 +12,5 @@ public interface WatchSource {
      * @throws IOException with the message of Consul's client, if there was no response
      * @throws InterruptedException if the watch is stopped
      */
-    WatchResponse ask(WatchPlan plan, String last) throws IOException, InterruptedException;
+    WatchResponse call(WatchPlan plan, String last) throws IOException, InterruptedException;
 }

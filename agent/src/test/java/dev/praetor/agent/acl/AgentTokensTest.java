@@ -119,16 +119,16 @@ class AgentTokensTest {
 
     @Test
     void notifiesWhenARegistrationTokenChanges() throws IOException {
-        AtomicInteger told = new AtomicInteger();
+        AtomicInteger notified = new AtomicInteger();
         AgentTokens tokens = loaded(false);
-        tokens.onChange(told::incrementAndGet);
+        tokens.onChange(notified::incrementAndGet);
         tokens.set(AgentToken.DNS, "names");
         tokens.set(AgentToken.DEFAULT, "standard");
-        assertThat(told).hasValue(0);
+        assertThat(notified).hasValue(0);
         tokens.set(AgentToken.AGENT, "own");
-        assertThat(told).hasValue(1);
+        assertThat(notified).hasValue(1);
         tokens.load(acl(false, tokens("standard", "", "", "")));
-        assertThat(told).hasValue(2);
+        assertThat(notified).hasValue(2);
     }
 
     @ParameterizedTest

@@ -17,13 +17,13 @@ class RecoveryTokenTest {
         tokens.set(AgentToken.RECOVERY, "secret");
         RecoveryToken token = new RecoveryToken(tokens, "n");
 
-        Permissions rights = Objects.requireNonNull(token.rightsOf("secret"));
-        assertThat(rights.allows(Resource.AGENT, Access.WRITE, "n")).isTrue();
-        assertThat(rights.allows(Resource.AGENT, Access.READ, "other")).isFalse();
-        assertThat(rights.allows(Resource.NODE, Access.READ, "other")).isTrue();
-        assertThat(rights.allows(Resource.NODE, Access.WRITE, "n")).isFalse();
-        assertThat(rights.allows(Resource.KEY, Access.READ, "k")).isFalse();
-        assertThat(rights.accessorId()).isEqualTo("agent-recovery:n");
-        assertThat(token.rightsOf("other")).isNull();
+        Permissions permissions = Objects.requireNonNull(token.permissionsOf("secret"));
+        assertThat(permissions.allows(Resource.AGENT, Access.WRITE, "n")).isTrue();
+        assertThat(permissions.allows(Resource.AGENT, Access.READ, "other")).isFalse();
+        assertThat(permissions.allows(Resource.NODE, Access.READ, "other")).isTrue();
+        assertThat(permissions.allows(Resource.NODE, Access.WRITE, "n")).isFalse();
+        assertThat(permissions.allows(Resource.KEY, Access.READ, "k")).isFalse();
+        assertThat(permissions.accessorId()).isEqualTo("agent-recovery:n");
+        assertThat(token.permissionsOf("other")).isNull();
     }
 }

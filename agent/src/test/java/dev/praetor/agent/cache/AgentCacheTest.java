@@ -10,13 +10,13 @@ import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.request.DatacentersRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,14 +75,14 @@ class AgentCacheTest {
 
     private static CacheRequest<DatacentersRequest, List<String>> refreshed(String variety) {
         return CacheRequest.refreshed(
-                Methods.CATALOG_LIST_DATACENTERS,
+                CatalogMethods.LIST_DATACENTERS,
                 DatacentersRequest::new,
                 list -> Long.parseLong(list.getFirst()),
                 variety);
     }
 
     private static final CacheRequest<DatacentersRequest, List<String>> SIMPLE =
-            CacheRequest.simple(Methods.CATALOG_LIST_DATACENTERS, DatacentersRequest::new);
+            CacheRequest.simple(CatalogMethods.LIST_DATACENTERS, DatacentersRequest::new);
 
     private static QueryOptions options() {
         return new QueryOptionsBuilder().useCache(true).build();
@@ -96,17 +96,17 @@ class AgentCacheTest {
     }
 
     private Reply<String> reply(
-            CacheRequest<DatacentersRequest, List<String>> question, QueryOptions options, String token) {
+            CacheRequest<DatacentersRequest, List<String>> request, QueryOptions options, String token) {
         return cache.read(
-                        question, QueryOptionsBuilder.from(options).token(token).build())
+                        request, QueryOptionsBuilder.from(options).token(token).build())
                 .map(cached -> (cached.hit() ? "hit " : "miss ")
-                        + cached.answer().value().getFirst() + " age " + cached.ageSeconds());
+                        + cached.response().value().getFirst() + " age " + cached.ageSeconds());
     }
 
     private AtomicReference<String> read(
-            CacheRequest<DatacentersRequest, List<String>> question, QueryOptions options, String token) {
+            CacheRequest<DatacentersRequest, List<String>> request, QueryOptions options, String token) {
         AtomicReference<String> shown = new AtomicReference<>("pending");
-        reply(question, options, token)
+        reply(request, options, token)
                 .whenDone(outcome -> shown.set(
                         switch (outcome) {
                             case Outcome.Success<String>(String value) -> value;

@@ -11,14 +11,14 @@ import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.request.DatacentersRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -39,9 +39,15 @@ class CacheLimitsTest {
     private final ManualClock clock = new ManualClock();
     private final ManualTimers timers = new ManualTimers(clock);
     private final Server server = new Server();
-    private Reply<Permissions> rights = Reply.of(WIDE);
+    private Reply<Permissions> permissions = Reply.of(WIDE);
     private final AgentCache cache = new AgentCache(
-            server, _ -> rights, clock, timers, new Random(1), new AgentCache.Limits(1000, BYTES), CacheObserver.NONE);
+            server,
+            _ -> permissions,
+            clock,
+            timers,
+            new Random(1),
+            new AgentCache.Limits(1000, BYTES),
+            CacheObserver.NONE);
 
     /** Responds with its value at once, and never to a blocking query. */
     private static final class Server implements Router {
@@ -65,7 +71,7 @@ class CacheLimitsTest {
 
     private Reply<Cached<List<String>>> start(CacheRequest.Kind kind, String name, QueryOptions options) {
         return cache.read(
-                new CacheRequest<>(Methods.CATALOG_LIST_DATACENTERS, DatacentersRequest::new, _ -> 5, kind, name),
+                new CacheRequest<>(CatalogMethods.LIST_DATACENTERS, DatacentersRequest::new, _ -> 5, kind, name),
                 options);
     }
 
@@ -73,7 +79,7 @@ class CacheLimitsTest {
         AtomicReference<String> result = new AtomicReference<>("pending");
         start(kind, name, options)
                 .map(cached -> (cached.hit() ? "hit " : "miss ")
-                        + cached.answer().value().getFirst())
+                        + cached.response().value().getFirst())
                 .otherwise(cause -> Reply.of(cause.getMessage()))
                 .map(result::getAndSet)
                 .whenDone(_ -> {});
@@ -90,7 +96,7 @@ class CacheLimitsTest {
         read(kind);
         assertThat(read(kind)).isEqualTo("hit wide");
 
-        rights = Reply.of(NARROW);
+        permissions = Reply.of(NARROW);
         server.value = "narrow";
 
         assertThat(read(kind)).endsWith(" narrow");
@@ -103,7 +109,7 @@ class CacheLimitsTest {
         read(kind);
         timers.advance(Duration.ofSeconds(1));
 
-        rights = Reply.failed(new RpcException("ACL not found"));
+        permissions = Reply.failed(new RpcException("ACL not found"));
         server.error = "rpc error making call: ACL not found";
 
         assertThat(read(kind)).isEqualTo(server.error);
@@ -132,11 +138,11 @@ class CacheLimitsTest {
     void anOutageKeepsTheEntry(CacheRequest.Kind kind) {
         read(kind);
         server.error = "No known Consul servers";
-        rights = Reply.of(new Permissions(Authorizer.nothing(), "primary-dc-down"));
+        permissions = Reply.of(new Permissions(Authorizer.nothing(), "primary-dc-down"));
         assertThat(read(kind)).isEqualTo("hit wide");
 
         PendingReply<Permissions> slow = new PendingReply<>();
-        rights = slow;
+        permissions = slow;
         AtomicReference<String> waiting = read(kind, "", OPTIONS);
         timers.advance(Duration.ofMillis(250));
         assertThat(waiting).hasValue("hit wide");

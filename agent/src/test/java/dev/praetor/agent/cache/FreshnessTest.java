@@ -20,13 +20,13 @@ class FreshnessTest {
 
     @Test
     void acceptsAnyAgeWithoutMaxAge() {
-        assertThat(Freshness.isYoung(maxAge(0), Duration.ofDays(2))).isTrue();
+        assertThat(Freshness.isFresh(maxAge(0), Duration.ofDays(2))).isTrue();
     }
 
     @Test
     void acceptsResponsesUpToMaxAge() {
-        assertThat(Freshness.isYoung(maxAge(5), seconds(5))).isTrue();
-        assertThat(Freshness.isYoung(maxAge(5), seconds(5).plusNanos(1))).isFalse();
+        assertThat(Freshness.isFresh(maxAge(5), seconds(5))).isTrue();
+        assertThat(Freshness.isFresh(maxAge(5), seconds(5).plusNanos(1))).isFalse();
     }
 
     @Test
@@ -35,7 +35,7 @@ class FreshnessTest {
                 .mustRevalidate(true)
                 .staleIfError(seconds(9))
                 .build();
-        assertThat(Freshness.isYoung(options, Duration.ZERO)).isFalse();
+        assertThat(Freshness.isFresh(options, Duration.ZERO)).isFalse();
         assertThat(Freshness.isBetterThanNothing(options, Duration.ZERO)).isFalse();
     }
 

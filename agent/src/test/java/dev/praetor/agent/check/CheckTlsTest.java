@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.agent.local.CheckTypes;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.SleepingTimers;
-import dev.praetor.base.tls.FreshAuthority;
+import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.TlsContexts;
 import java.io.IOException;
@@ -23,8 +23,8 @@ class CheckTlsTest {
 
     private static final List<String> VERSIONS = List.of("TLSv1.2", "TLSv1.3");
 
-    private final FreshAuthority authority = new FreshAuthority("authority");
-    private final FreshAuthority stranger = new FreshAuthority("authority");
+    private final EphemeralCa authority = new EphemeralCa("authority");
+    private final EphemeralCa stranger = new EphemeralCa("authority");
     private final Identity own = authority.issue("agent", "127.0.0.1");
     private final SleepingTimers timers = new SleepingTimers("test-timers");
     private SSLServerSocket server;
@@ -50,14 +50,14 @@ class CheckTlsTest {
         while (true) {
             try {
                 SSLSocket socket = (SSLSocket) server.accept();
-                Thread.ofVirtual().start(() -> answer(socket));
+                Thread.ofVirtual().start(() -> response(socket));
             } catch (IOException closed) {
                 return;
             }
         }
     }
 
-    private static void answer(SSLSocket socket) {
+    private static void response(SSLSocket socket) {
         try (socket) {
             if (socket.getInputStream().read(new byte[1024]) > 0) {
                 socket.getOutputStream()

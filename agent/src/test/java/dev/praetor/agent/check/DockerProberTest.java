@@ -55,15 +55,15 @@ class DockerProberTest {
                 .probe();
     }
 
-    private ServerSocketChannel unixEngine(String... answers) throws IOException {
+    private ServerSocketChannel unixEngine(String... responses) throws IOException {
         ServerSocketChannel engine = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         engine.bind(UnixDomainSocketAddress.of(directory.resolve("engine")));
-        Thread.ofVirtual().start(() -> serve(engine, answers));
+        Thread.ofVirtual().start(() -> serve(engine, responses));
         return engine;
     }
 
-    private void serve(ServerSocketChannel engine, String... answers) {
-        for (String answer : answers) {
+    private void serve(ServerSocketChannel engine, String... responses) {
+        for (String response : responses) {
             try (SocketChannel client = engine.accept()) {
                 InputStream in = Channels.newInputStream(client);
                 StringBuilder request = new StringBuilder();
@@ -73,7 +73,7 @@ class DockerProberTest {
                 int length = Integer.parseInt(request.toString().replaceAll("(?s).*Content-Length: (\\d+).*", "$1"));
                 request.append(new String(in.readNBytes(length), StandardCharsets.UTF_8));
                 requests.add(request.toString());
-                Channels.newOutputStream(client).write(answer.getBytes(StandardCharsets.UTF_8));
+                Channels.newOutputStream(client).write(response.getBytes(StandardCharsets.UTF_8));
             } catch (IOException closed) {
                 return;
             }

@@ -18,14 +18,14 @@ final class FakeHttp2Server implements AutoCloseable {
     private static final int PREFACE = 24;
 
     private final ServerSocket socket;
-    private final byte[] answer;
+    private final byte[] response;
 
     /** The payloads of the requests' data frames. */
     final BlockingQueue<String> bodies = new LinkedBlockingQueue<>();
 
-    FakeHttp2Server(ServerSocketFactory factory, byte[] answer) throws IOException {
+    FakeHttp2Server(ServerSocketFactory factory, byte[] response) throws IOException {
         this.socket = factory.createServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
-        this.answer = answer;
+        this.response = response;
         Thread.ofVirtual().start(this::serve);
     }
 
@@ -44,14 +44,14 @@ final class FakeHttp2Server implements AutoCloseable {
     }
 
     /** A block of headers, given as names and values in turn. */
-    static byte[] headers(String... texts) {
+    static byte[] headers(String... strings) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
-        for (int at = 0; at < texts.length; at++) {
+        for (int at = 0; at < strings.length; at++) {
             if (at % 2 == 0) {
                 block.write(0);
             }
-            block.write(texts[at].length());
-            block.writeBytes(texts[at].getBytes(StandardCharsets.US_ASCII));
+            block.write(strings[at].length());
+            block.writeBytes(strings[at].getBytes(StandardCharsets.US_ASCII));
         }
         return block.toByteArray();
     }
@@ -64,14 +64,14 @@ final class FakeHttp2Server implements AutoCloseable {
         while (true) {
             try {
                 Socket client = socket.accept();
-                Thread.ofVirtual().start(() -> answer(client));
+                Thread.ofVirtual().start(() -> response(client));
             } catch (IOException closed) {
                 return;
             }
         }
     }
 
-    private void answer(Socket client) {
+    private void response(Socket client) {
         try (client) {
             InputStream in = client.getInputStream();
             OutputStream out = client.getOutputStream();
@@ -87,7 +87,7 @@ final class FakeHttp2Server implements AutoCloseable {
                     out.write(frame(6, 1, 0, payload));
                 } else if (header[3] == 0) {
                     bodies.add(new String(payload, StandardCharsets.ISO_8859_1));
-                    out.write(answer);
+                    out.write(response);
                 }
             }
         } catch (IOException ignored) {

@@ -21,8 +21,8 @@ class OutputTest {
 
     @Test
     void keepsTheStartOfTtlOutput() {
-        assertThat(Output.told("short", 5)).isEqualTo("short");
-        assertThat(Output.told("longoutputhere", 5)).isEqualTo("longo ... (captured 5 of 14 bytes)");
+        assertThat(Output.notified("short", 5)).isEqualTo("short");
+        assertThat(Output.notified("longoutputhere", 5)).isEqualTo("longo ... (captured 5 of 14 bytes)");
     }
 
     @Test

@@ -29,7 +29,7 @@ class PeriodicCheckTest {
             check,
             Duration.ofSeconds(10),
             Duration.ofSeconds(3),
-            this::look,
+            this::check,
             new CheckResultWriter(state, clock, false),
             timers,
             Runnable::run);
@@ -38,7 +38,7 @@ class PeriodicCheckTest {
         state.update(snapshot -> snapshot.with(check));
     }
 
-    private CheckResult look() {
+    private CheckResult check() {
         looks.add(Duration.ofNanos(clock.nanoTime()).toSeconds());
         if (error != null) {
             throw error;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class ProbersTest {
 
     private final SleepingTimers timers = new SleepingTimers("test-timers");
-    private final Map<String, String> answers = Map.ofEntries(
+    private final Map<String, String> responses = Map.ofEntries(
             Map.entry("/ok", "HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\nfine"),
             Map.entry(
                     "/chunks",
@@ -63,14 +63,14 @@ class ProbersTest {
         while (true) {
             try {
                 Socket socket = server.accept();
-                Thread.ofVirtual().start(() -> answer(socket));
+                Thread.ofVirtual().start(() -> response(socket));
             } catch (IOException closed) {
                 return;
             }
         }
     }
 
-    private void answer(Socket socket) {
+    private void response(Socket socket) {
         try (socket) {
             BufferedReader reader =
                     new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
@@ -94,7 +94,7 @@ class ProbersTest {
                 reader.read();
                 return;
             }
-            socket.getOutputStream().write(answers.getOrDefault(path, "").getBytes(StandardCharsets.UTF_8));
+            socket.getOutputStream().write(responses.getOrDefault(path, "").getBytes(StandardCharsets.UTF_8));
         } catch (IOException ignored) {
             // the client disconnected
         }

@@ -17,13 +17,13 @@ import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryMetaBuilder;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,10 +56,10 @@ class RemoteAliasTest {
         @Override
         @SuppressWarnings("unchecked") // the method says which type its reply has
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-            NodeSpecificRequest asked = (NodeSpecificRequest) request;
-            assertThat(asked.node()).isEqualTo("far");
-            if (method.equals(Methods.HEALTH_NODE_CHECKS)) {
-                indexes.add(asked.options().minQueryIndex());
+            NodeSpecificRequest requested = (NodeSpecificRequest) request;
+            assertThat(requested.node()).isEqualTo("far");
+            if (method.equals(HealthMethods.NODE_CHECKS)) {
+                indexes.add(requested.options().minQueryIndex());
                 parked = new PendingReply<>(() -> cancelled++);
                 return (Reply<RpcResponse<R>>) (Reply<?>) parked;
             }
@@ -75,7 +75,7 @@ class RemoteAliasTest {
         alias.start();
     }
 
-    private void answer(long index, HealthCheck... checks) {
+    private void response(long index, HealthCheck... checks) {
         parked.succeed(new RpcResponse<>(
                 new IndexedHealthChecks(
                         List.of(checks), new QueryMetaBuilder().index(index).build()),
@@ -99,10 +99,10 @@ class RemoteAliasTest {
 
     @Test
     void watchesTheRemoteNodeWithBlockingQueries() {
-        answer(7, web("passing"));
+        response(7, web("passing"));
         assertThat(shown()).isEqualTo("passing All checks passing.");
         timers.advance(Duration.ofSeconds(1));
-        answer(9, web("critical"));
+        response(9, web("critical"));
         assertThat(shown()).isEqualTo("critical Aliased check \"c\" failing: o");
         timers.advance(Duration.ofSeconds(1));
         assertThat(indexes).containsExactly(0L, 7L, 9L);
@@ -110,16 +110,16 @@ class RemoteAliasTest {
 
     @Test
     void restartsWhenTheIndexGoesBackward() {
-        answer(7, web("passing"));
+        response(7, web("passing"));
         timers.advance(Duration.ofSeconds(1));
-        answer(3, web("passing"));
+        response(3, web("passing"));
         timers.advance(Duration.ofSeconds(1));
         assertThat(indexes).containsExactly(0L, 7L, 0L);
     }
 
     @Test
     void detectsAMissingService() {
-        answer(7);
+        response(7);
         assertThat(shown()).isEqualTo("critical Service web could not be found on node far");
     }
 

@@ -12,11 +12,11 @@ import dev.praetor.agent.local.StoredDefinitions;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -87,12 +87,12 @@ class ScriptPermissionTest {
     void stopsAndResumesOnReload() {
         RunningChecks checks = restarted(true);
         checks.scripts(OFF);
-        checks.obey(ON, state.snapshot().checks().values());
+        checks.applyPermission(ON, state.snapshot().checks().values());
         assertThat(checks.monitors()).isZero();
         assertThat(shown()).contains("Scripts are disabled");
         timers.advance(Duration.ofMinutes(1));
         checks.scripts(ON);
-        checks.obey(OFF, state.snapshot().checks().values());
+        checks.applyPermission(OFF, state.snapshot().checks().values());
         assertThat(checks.monitors()).isEqualTo(1);
     }
 }

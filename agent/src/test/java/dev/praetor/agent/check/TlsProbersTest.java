@@ -97,14 +97,14 @@ class TlsProbersTest {
         while (true) {
             try {
                 Socket socket = server.accept();
-                Thread.ofVirtual().start(() -> answer(socket));
+                Thread.ofVirtual().start(() -> response(socket));
             } catch (IOException closed) {
                 return;
             }
         }
     }
 
-    private static void answer(Socket socket) {
+    private static void response(Socket socket) {
         try (socket) {
             if (socket.getInputStream().read(new byte[1024]) > 0) {
                 socket.getOutputStream()
@@ -155,8 +155,8 @@ class TlsProbersTest {
 
     @Test
     void speaksHttp2OverTls() throws IOException {
-        byte[] refusal = FakeHttp2Server.frame(1, 5, FakeHttp2Server.headers(":status", "200", "grpc-status", "12"));
-        try (FakeHttp2Server http2 = new FakeHttp2Server(context.getServerSocketFactory(), refusal)) {
+        byte[] rejection = FakeHttp2Server.frame(1, 5, FakeHttp2Server.headers(":status", "200", "grpc-status", "12"));
+        try (FakeHttp2Server http2 = new FakeHttp2Server(context.getServerSocketFactory(), rejection)) {
             String skip = ",\"Interval\":\"1s\",\"TLSSkipVerify\":true";
             assertThat(ping("\"H2PING\":\"" + http2.address() + "\"" + skip).output())
                     .isEqualTo("HTTP2 ping was successful");
@@ -210,31 +210,31 @@ class TlsProbersTest {
     @Test
     void connectsThroughAProxyTunnel() throws IOException {
         try (ServerSocket proxy = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
-            BlockingQueue<String> asked = new LinkedBlockingQueue<>();
-            Thread.ofVirtual().start(() -> tunnel(proxy, asked));
+            BlockingQueue<String> requested = new LinkedBlockingQueue<>();
+            Thread.ofVirtual().start(() -> tunnel(proxy, requested));
             ProxySettings proxies = ProxySettings.of(Map.of("https_proxy", "127.0.0.1:" + proxy.getLocalPort()));
             String fields = "\"Interval\":\"1s\",\"TLSSkipVerify\":true,\"HTTP\":\"https://web.example/x\"";
             HttpProber prober =
                     new HttpProber(CheckTypes.definition(fields).type(), 4096, timers, () -> CheckTls.PLAIN, proxies);
             assertThat(prober.probe().output()).isEqualTo("HTTP GET https://web.example/x: 200 OK Output: fine");
-            assertThat(asked.poll()).startsWith("CONNECT web.example:443 HTTP/1.1\r\nHost: web.example:443\r\n");
+            assertThat(requested.poll()).startsWith("CONNECT web.example:443 HTTP/1.1\r\nHost: web.example:443\r\n");
             assertThat(prober.probe().output()).isEqualTo("Get \"https://web.example/x\": Forbidden");
         }
     }
 
     /** Forwards only the first client to a local server. */
-    private static void tunnel(ServerSocket proxy, BlockingQueue<String> asked) {
+    private static void tunnel(ServerSocket proxy, BlockingQueue<String> requested) {
         for (String status : List.of("200 Connection established", "403 Forbidden")) {
             try (Socket client = proxy.accept()) {
                 StringBuilder request = new StringBuilder();
                 while (!request.toString().endsWith("\r\n\r\n")) {
                     request.append((char) client.getInputStream().read());
                 }
-                asked.add(request.toString());
+                requested.add(request.toString());
                 client.getOutputStream().write(("HTTP/1.1 " + status + "\r\n\r\n").getBytes(StandardCharsets.UTF_8));
                 if (status.startsWith("200")) {
                     SSLSocket secured = (SSLSocket) context.getSocketFactory().createSocket(client, null, true);
-                    answer(secured);
+                    response(secured);
                 }
             } catch (IOException closed) {
                 return;

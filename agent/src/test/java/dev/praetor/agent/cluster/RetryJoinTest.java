@@ -24,8 +24,8 @@ class RetryJoinTest {
     private RetryJoin retry(int max, String... addresses) {
         return new RetryJoin(
                 new RetryJoin.Plan("LAN", List.of(addresses), Duration.ofSeconds(30), max),
-                asked -> {
-                    joins.add(asked);
+                requested -> {
+                    joins.add(requested);
                     return reachable ? Reply.of(1) : Reply.failed(new PoolException("nobody"));
                 },
                 timers,

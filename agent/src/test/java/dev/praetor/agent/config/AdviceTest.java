@@ -41,7 +41,7 @@ class AdviceTest {
 
     @Test
     void reportsTheInvalidAddress() {
-        ConfigFixture.assertRefused(
+        ConfigFixture.assertRejected(
                 "ui_config { dashboard_url_templates { service = \"grafana/d/{{Service.Name}}\" } }",
                 "ui_config.dashboard_url_templates values must be a valid http or https URL. received:"
                         + " \"grafana/d/{{Service.Name}}\"");
@@ -49,7 +49,7 @@ class AdviceTest {
 
     @Test
     void rejectsUnknownConsulTimers() {
-        ConfigFixture.assertRefused(
+        ConfigFixture.assertRejected(
                 "consul { address = \"127.0.0.1:8500\" }",
                 "failed to parse flags-0.hcl: " + Errors.list(List.of("invalid config key consul.address")));
     }

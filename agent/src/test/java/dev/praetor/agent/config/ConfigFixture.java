@@ -46,15 +46,15 @@ final class ConfigFixture {
     }
 
     /** Asserts that a dev agent rejects this fragment with the given error. */
-    static void assertRefused(String fragment, String message) {
+    static void assertRejected(String fragment, String message) {
         assertThatThrownBy(() -> dev(fragment))
                 .as(fragment)
                 .isInstanceOf(ConfigException.class)
                 .hasMessage(message);
     }
 
-    /** Like {@link #assertRefused}, for errors that are reported together. */
+    /** Like {@link #assertRejected}, for errors that are reported together. */
     static void assertCollected(String fragment, String... messages) {
-        assertRefused(fragment, Errors.list(List.of(messages)));
+        assertRejected(fragment, Errors.list(List.of(messages)));
     }
 }

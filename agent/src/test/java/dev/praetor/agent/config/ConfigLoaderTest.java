@@ -40,7 +40,7 @@ class ConfigLoaderTest {
         return ConfigLoader.load(sources(false, List.of(), all.toArray(new String[0])), HOST);
     }
 
-    private static void assertRefused(String fragment, String message) {
+    private static void assertRejected(String fragment, String message) {
         assertThatThrownBy(() -> dev(fragment))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage(message);
@@ -173,7 +173,7 @@ class ConfigLoaderTest {
                 "this-host");
         RuntimeConfig config = ConfigLoader.load(sources, HOST);
         assertThat(config.node().name()).isEqualTo("b");
-        assertThat(config.settings().texts("retry_join")).containsExactly("flag", "j0", "j1", "j1", "h");
+        assertThat(config.settings().strings("retry_join")).containsExactly("flag", "j0", "j1", "j1", "h");
         assertThat(config.node().meta()).containsOnlyKeys("x", "y");
         assertThat(config.network().ports().http()).isEqualTo(1);
         assertThat(config.services()).extracting(each -> each.get("name")).containsExactly("s0", "s1", "s0", "s1");
@@ -253,7 +253,7 @@ class ConfigLoaderTest {
                         + " /. received: \"/a b/\"",
             })
     void rejectsValuesWithConsulMessages(String fragment, String message) {
-        assertRefused(fragment, message);
+        assertRejected(fragment, message);
     }
 
     @ParameterizedTest
@@ -272,7 +272,7 @@ class ConfigLoaderTest {
                         + " 1.2.3.4",
             })
     void collectsErrorsInIndividualValues(String fragment, String message) {
-        assertRefused(fragment, "1 error occurred:\n\t* " + message + "\n\n");
+        assertRejected(fragment, "1 error occurred:\n\t* " + message + "\n\n");
     }
 
     @ParameterizedTest
@@ -299,7 +299,7 @@ class ConfigLoaderTest {
     void movesDeprecatedKeysWithAWarning() throws ConfigException {
         RuntimeConfig config = dev("{\"ui_content_path\":\"/x\",\"start_join\":[\"a\"]}");
         assertThat(config.ui().contentPath()).isEqualTo("/x/");
-        assertThat(config.settings().texts("retry_join")).containsExactly("a");
+        assertThat(config.settings().strings("retry_join")).containsExactly("a");
         assertThat(config.warnings())
                 .contains(
                         "The 'ui_content_path' field is deprecated. Use the 'ui_config.content_path' field instead.",
@@ -329,13 +329,13 @@ class ConfigLoaderTest {
                         .network()
                         .bind())
                 .isEqualTo("10.1.2.3");
-        assertRefused("{\"bind_addr\":\"{{ GetInterfaceIP \\\"lo\\\" }}\"}", "bind_addr cannot be empty");
+        assertRejected("{\"bind_addr\":\"{{ GetInterfaceIP \\\"lo\\\" }}\"}", "bind_addr cannot be empty");
     }
 
     @Test
     void rejectsADataDirectoryBelowAFile() throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
-        assertRefused(
+        assertRejected(
                 "{\"data_dir\":\"" + file + "/a/b\"}",
                 "Error getting info on data_dir: stat " + file + "/a/b: not a directory");
     }

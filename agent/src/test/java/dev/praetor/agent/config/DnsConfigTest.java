@@ -1,7 +1,7 @@
 package dev.praetor.agent.config;
 
 import static dev.praetor.agent.config.ConfigFixture.assertCollected;
-import static dev.praetor.agent.config.ConfigFixture.assertRefused;
+import static dev.praetor.agent.config.ConfigFixture.assertRejected;
 import static dev.praetor.agent.config.ConfigFixture.dev;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -80,10 +80,10 @@ class DnsConfigTest {
 
     @Test
     void rejectsUnusableRecursorAddresses() {
-        assertRefused("{\"recursors\":[\"0.0.0.0\"]}", "DNS recursor address cannot be 0.0.0.0, :: or [::]");
-        assertRefused("{\"recursors\":[\"[::]\"]}", "DNS recursor address cannot be 0.0.0.0, :: or [::]");
-        assertRefused("{\"recursors\":[\"unix:///x\"]}", "DNS Recursors cannot be unix sockets: unix:///x");
-        assertRefused(
+        assertRejected("{\"recursors\":[\"0.0.0.0\"]}", "DNS recursor address cannot be 0.0.0.0, :: or [::]");
+        assertRejected("{\"recursors\":[\"[::]\"]}", "DNS recursor address cannot be 0.0.0.0, :: or [::]");
+        assertRejected("{\"recursors\":[\"unix:///x\"]}", "DNS Recursors cannot be unix sockets: unix:///x");
+        assertRejected(
                 "{\"recursors\":[\"{{ Bog }}\"]}",
                 "Invalid DNS recursor template \"{{ Bog }}\": unable to parse template \"{{ Bog }}\": template:"
                         + " sockaddr.Parse:1: function \"Bog\" not defined");
@@ -92,7 +92,7 @@ class DnsConfigTest {
     @ParameterizedTest
     @ValueSource(strings = {"service.x", "dc1.x", "query.", "addr.a.b"})
     void rejectsAltDomainsWithReservedPrefixes(String domain) {
-        assertRefused(
+        assertRejected(
                 "{\"alt_domain\":\"" + domain + "\"}",
                 "alt_domain cannot start with {service,connect,node,query,addr,dc1}");
     }
@@ -105,10 +105,10 @@ class DnsConfigTest {
 
     @Test
     void rejectsNegativeLimits() {
-        assertRefused(
+        assertRejected(
                 "{\"dns_config\":{\"udp_answer_limit\":-1}}",
                 "dns_config.udp_answer_limit cannot be -1. Must be greater than or equal to zero");
-        assertRefused(
+        assertRejected(
                 "{\"dns_config\":{\"a_record_limit\":-2}}",
                 "dns_config.a_record_limit cannot be -2. Must be greater than or equal to zero");
     }

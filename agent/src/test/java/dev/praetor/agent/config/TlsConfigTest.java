@@ -1,7 +1,7 @@
 package dev.praetor.agent.config;
 
 import static dev.praetor.agent.config.ConfigFixture.assertCollected;
-import static dev.praetor.agent.config.ConfigFixture.assertRefused;
+import static dev.praetor.agent.config.ConfigFixture.assertRejected;
 import static dev.praetor.agent.config.ConfigFixture.dev;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -103,7 +103,7 @@ class TlsConfigTest {
                 "internal_rpc|use_auto_cert|use_auto_cert is only valid in the tls.grpc stanza",
             })
     void rejectsMisplacedKeysWithAnyValue(String section, String key, String message) {
-        assertRefused("{\"tls\":{\"" + section + "\":{\"" + key + "\":false}}}", message);
+        assertRejected("{\"tls\":{\"" + section + "\":{\"" + key + "\":false}}}", message);
     }
 
     @Test

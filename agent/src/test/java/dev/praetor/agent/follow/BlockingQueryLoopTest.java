@@ -17,23 +17,23 @@ class BlockingQueryLoopTest {
 
     private final ManualClock clock = new ManualClock();
     private final ManualTimers timers = new ManualTimers(clock);
-    private final List<Long> asked = new ArrayList<>();
-    private final List<String> told = new ArrayList<>();
+    private final List<Long> requested = new ArrayList<>();
+    private final List<String> notified = new ArrayList<>();
     private PendingReply<Long> parked = new PendingReply<>();
     private int cancelled;
 
     private final BlockingQueryLoop<Long> follower = new BlockingQueryLoop<>(
-            new BlockingQueryLoop.Subject<>(this::read, answer -> answer),
+            new BlockingQueryLoop.Subject<>(this::read, response -> response),
             Duration.ZERO,
             new BlockingQueryLoop.Listener<>() {
                 @Override
-                public void answered(Long answer) {
-                    told.add("answer " + answer);
+                public void responded(Long response) {
+                    notified.add("answer " + response);
                 }
 
                 @Override
                 public void failed(Throwable cause) {
-                    told.add(cause.getMessage());
+                    notified.add(cause.getMessage());
                 }
             },
             clock,
@@ -41,7 +41,7 @@ class BlockingQueryLoopTest {
             new Random(1));
 
     private Reply<Long> read(long index) {
-        asked.add(index);
+        requested.add(index);
         parked = new PendingReply<>(() -> cancelled++);
         return parked;
     }
@@ -57,8 +57,8 @@ class BlockingQueryLoopTest {
         tick();
         parked.succeed(8L);
         tick();
-        assertThat(asked).containsExactly(0L, 5L, 8L);
-        assertThat(told).containsExactly("answer 5", "answer 8");
+        assertThat(requested).containsExactly(0L, 5L, 8L);
+        assertThat(notified).containsExactly("answer 5", "answer 8");
     }
 
     @Test
@@ -68,7 +68,7 @@ class BlockingQueryLoopTest {
         tick();
         parked.succeed(3L);
         tick();
-        assertThat(asked).containsExactly(0L, 5L, 0L);
+        assertThat(requested).containsExactly(0L, 5L, 0L);
     }
 
     @Test
@@ -79,14 +79,14 @@ class BlockingQueryLoopTest {
         for (int failures = 1; failures < 12; failures++) {
             parked.fail(new IllegalStateException("gone"));
             long seconds = Math.min(60, 1L << (failures - 1));
-            int before = asked.size();
+            int before = requested.size();
             timers.advance(Duration.ofSeconds(seconds).minusMillis(1));
-            assertThat(asked).as("after %s failures", failures).hasSize(before);
+            assertThat(requested).as("after %s failures", failures).hasSize(before);
             timers.advance(Duration.ofMillis(seconds * 500 + 1));
-            assertThat(asked).as("after %s failures", failures).hasSize(before + 1);
-            assertThat(asked.getLast()).isZero();
+            assertThat(requested).as("after %s failures", failures).hasSize(before + 1);
+            assertThat(requested.getLast()).isZero();
         }
-        assertThat(told).contains("gone");
+        assertThat(notified).contains("gone");
     }
 
     @Test
@@ -96,9 +96,9 @@ class BlockingQueryLoopTest {
         tick();
         parked.succeed(5L);
         timers.advance(Duration.ofMillis(999));
-        assertThat(asked).hasSize(2);
+        assertThat(requested).hasSize(2);
         timers.advance(Duration.ofMillis(501));
-        assertThat(asked).hasSize(3);
+        assertThat(requested).hasSize(3);
     }
 
     @Test
@@ -107,7 +107,7 @@ class BlockingQueryLoopTest {
         follower.close();
         assertThat(cancelled).isEqualTo(1);
         timers.advance(Duration.ofMinutes(2));
-        assertThat(asked).hasSize(1);
-        assertThat(told).isEmpty();
+        assertThat(requested).hasSize(1);
+        assertThat(notified).isEmpty();
     }
 }

@@ -56,9 +56,9 @@ class BrokenRequestTest {
         PUT /v1/echo/a HTTP/1.1~Host: x~Content-Length: 1~Content-Length: 2~~        | 400 Bad Request
         """)
     void rejectsMalformedRequestsWithGoMessages(String request, String statusAndText) {
-        String answer = server.exchange(request.replace("~", "\r\n"));
+        String response = server.exchange(request.replace("~", "\r\n"));
 
-        assertThat(answer)
+        assertThat(response)
                 .startsWith("HTTP/1.1 " + statusAndText + "\r\n")
                 .endsWith("\r\n\r\n" + statusAndText)
                 .contains("Connection: close");
@@ -74,10 +74,10 @@ class BrokenRequestTest {
     @ParameterizedTest
     @CsvSource({"gzip", "'gzip, chunked'", "identity"})
     void refusesOtherTransferEncodings(String encoding) {
-        String answer =
+        String response =
                 server.exchange("PUT /v1/echo/a HTTP/1.1\r\n" + HOST + "Transfer-Encoding: " + encoding + "\r\n\r\n");
 
-        assertThat(answer)
+        assertThat(response)
                 .startsWith("HTTP/1.1 501 Not Implemented\r\n")
                 .endsWith("\r\n\r\nUnsupported transfer encoding");
     }

@@ -59,18 +59,18 @@ class DispatchTest {
         /v1/echo/x//!$&()*+,;=:@-._~%3f%23 /v1/echo/x/%21$&%28%29%2A+,;=:@-._~%253f%2523
         """)
     void redirectsToTheCleanPath(String target, String location) {
-        String answer = server.ask("GET", target);
+        String response = server.call("GET", target);
 
-        assertThat(answer)
+        assertThat(response)
                 .startsWith("HTTP/1.1 307 Temporary Redirect\r\n")
                 .contains("\r\nLocation: " + location + "\r\n");
-        assertThat(answer).contains("text/html; charset=utf-8").endsWith("\">Temporary Redirect</a>.\n\n");
-        assertThat(answer).doesNotContain("Vary").doesNotContain("X-Consul-Default-Acl-Policy");
+        assertThat(response).contains("text/html; charset=utf-8").endsWith("\">Temporary Redirect</a>.\n\n");
+        assertThat(response).doesNotContain("Vary").doesNotContain("X-Consul-Default-Acl-Policy");
     }
 
     @Test
     void redirectsOtherMethodsWithoutABody() {
-        assertThat(server.ask("PUT", "/v1/echo?a=b"))
+        assertThat(server.call("PUT", "/v1/echo?a=b"))
                 .contains("Location: /v1/echo/?a=b")
                 .contains("Content-Length: 0")
                 .doesNotContain("Content-Type");
@@ -78,7 +78,7 @@ class DispatchTest {
 
     @Test
     void escapesTheLinkOfARedirect() {
-        assertThat(server.ask("GET", "/v1/echo?a=<b>&\"'"))
+        assertThat(server.call("GET", "/v1/echo?a=<b>&\"'"))
                 .contains("\r\nLocation: /v1/echo/?a=<b>&\"'\r\n")
                 .endsWith("<a href=\"/v1/echo/?a=&lt;b&gt;&amp;&#34;&#39;\">Temporary Redirect</a>.\n\n");
     }
@@ -93,7 +93,7 @@ class DispatchTest {
         /v1/echo/%22quoted%22%3Ca%3E%26b \"quoted\"<a>&b
         """)
     void decodesPathArguments(String target, String argument) {
-        assertThat(server.ask("GET", target)).endsWith("\r\n\r\nGET " + argument + " ");
+        assertThat(server.call("GET", target)).endsWith("\r\n\r\nGET " + argument + " ");
     }
 
     @ParameterizedTest
@@ -110,28 +110,28 @@ class DispatchTest {
                 "/v1/nothing?%ZZ"
             })
     void reportsAnUnknownEndpoint(String target) {
-        String answer = server.ask("PATCH", target);
+        String response = server.call("PATCH", target);
 
-        assertThat(answer)
+        assertThat(response)
                 .startsWith("HTTP/1.1 404 Not Found\r\n")
                 .endsWith("\r\n\r\n" + NO_ENDPOINT)
                 .contains("text/plain; charset=utf-8");
-        assertThat(answer).doesNotContain("Vary").doesNotContain("X-Consul-Default-Acl-Policy");
+        assertThat(response).doesNotContain("Vary").doesNotContain("X-Consul-Default-Acl-Policy");
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"/v1", "/ui", "/ui/", "/index.html", "/robots.txt", "/V1/exact", "/v2/kv/x", "/nothing?x=/v1/"})
     void reportsAMissingApiPrefix(String target) {
-        assertThat(server.ask("GET", target))
+        assertThat(server.call("GET", target))
                 .startsWith("HTTP/1.1 404 Not Found\r\n")
                 .endsWith("\r\n\r\n" + NO_PATH);
     }
 
     @Test
     void namesTheSettingThatEnablesTheUi() {
-        assertThat(server.ask("PUT", "/")).startsWith("HTTP/1.1 200 OK").contains("Consul Agent: UI disabled.");
-        assertThat(server.ask("HEAD", "/")).startsWith("HTTP/1.1 200 OK").endsWith("\r\n\r\n");
+        assertThat(server.call("PUT", "/")).startsWith("HTTP/1.1 200 OK").contains("Consul Agent: UI disabled.");
+        assertThat(server.call("HEAD", "/")).startsWith("HTTP/1.1 200 OK").endsWith("\r\n\r\n");
     }
 
     @ParameterizedTest
@@ -145,9 +145,9 @@ class DispatchTest {
                 "/v1/echo/%E2%80%8B"
             })
     void rejectsUnprintablePaths(String target) {
-        String answer = server.ask("GET", target);
+        String response = server.call("GET", target);
 
-        assertThat(answer)
+        assertThat(response)
                 .startsWith("HTTP/1.1 400 Bad Request\r\n")
                 .contains("Content-Length: 0")
                 .doesNotContain("Content-Type");
@@ -155,24 +155,24 @@ class DispatchTest {
 
     @Test
     void acceptsNonUtf8Paths() {
-        assertThat(server.ask("GET", "/v1/echo/a%FF")).startsWith("HTTP/1.1 200 OK");
+        assertThat(server.call("GET", "/v1/echo/a%FF")).startsWith("HTTP/1.1 200 OK");
     }
 
     @Test
     void respondsToOptionsWithoutFurtherChecks() {
-        assertThat(server.ask("OPTIONS", "/v1/echo/x?index=bad"))
+        assertThat(server.call("OPTIONS", "/v1/echo/x?index=bad"))
                 .startsWith("HTTP/1.1 200 OK")
                 .contains("Allow: OPTIONS,GET,PUT,DELETE\r\n")
                 .contains("Content-Type: application/json\r\n")
                 .contains("X-Consul-Default-Acl-Policy: allow\r\n")
                 .contains("Content-Length: 0\r\n");
-        assertThat(server.ask("OPTIONS", "*")).startsWith("HTTP/1.1 200 OK").contains("Content-Length: 0\r\n");
+        assertThat(server.call("OPTIONS", "*")).startsWith("HTTP/1.1 200 OK").contains("Content-Length: 0\r\n");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"POST", "get", "PATCH", "CONNECT"})
     void refusesOtherMethods(String method) {
-        assertThat(server.ask(method, "/v1/exact"))
+        assertThat(server.call(method, "/v1/exact"))
                 .startsWith("HTTP/1.1 405 Method Not Allowed")
                 .contains("Allow: OPTIONS,GET\r\n")
                 .endsWith("\r\n\r\nmethod " + method + " not allowed");
@@ -180,7 +180,7 @@ class DispatchTest {
 
     @Test
     void refusesHeadWithoutABody() {
-        assertThat(server.ask("HEAD", "/v1/exact"))
+        assertThat(server.call("HEAD", "/v1/exact"))
                 .startsWith("HTTP/1.1 405")
                 .contains("Content-Length: 23")
                 .endsWith("\r\n\r\n");
@@ -189,7 +189,7 @@ class DispatchTest {
     @ParameterizedTest
     @ValueSource(strings = {"%ZZ", "%", "a=%1", "x;y", "a=b&c;d"})
     void failsOnMalformedQueries(String query) {
-        assertThat(server.ask("PUT", "/v1/exact?" + query))
+        assertThat(server.call("PUT", "/v1/exact?" + query))
                 .startsWith("HTTP/1.1 500 Internal Server Error")
                 .contains("Content-Type: text/plain; charset=utf-8")
                 .endsWith("\r\n\r\n");
@@ -197,8 +197,8 @@ class DispatchTest {
 
     @Test
     void prefersTheExactPatternToThePrefix() {
-        assertThat(server.ask("GET", "/v1/both")).endsWith("\r\n\r\n1");
-        assertThat(server.ask("GET", "/v1/both/x")).endsWith("\r\n\r\n2");
+        assertThat(server.call("GET", "/v1/both")).endsWith("\r\n\r\n1");
+        assertThat(server.call("GET", "/v1/both/x")).endsWith("\r\n\r\n2");
     }
 
     @Test
@@ -222,23 +222,25 @@ class DispatchTest {
                 plain.queryTimes(),
                 null);
         try (TestServer strict = new TestServer(settings)) {
-            assertThat(strict.ask("OPTIONS", "/v1/exact"))
+            assertThat(strict.call("OPTIONS", "/v1/exact"))
                     .startsWith("HTTP/1.1 403")
                     .endsWith("Endpoint is blocked by agent configuration");
-            assertThat(strict.ask("PUT", "/v1/echo/x"))
+            assertThat(strict.call("PUT", "/v1/echo/x"))
                     .startsWith("HTTP/1.1 403")
                     .endsWith("Access is restricted")
                     .contains("X-Mine: yes");
-            assertThat(strict.ask("POST", "/v1/echo/x")).startsWith("HTTP/1.1 405");
-            assertThat(strict.ask("GET", "/v1/echo/x"))
+            assertThat(strict.call("POST", "/v1/echo/x")).startsWith("HTTP/1.1 405");
+            assertThat(strict.call("GET", "/v1/echo/x"))
                     .startsWith("HTTP/1.1 200")
                     .contains("X-Mine: yes\r\n")
                     .contains("X-Consul-Default-Acl-Policy: deny\r\n")
                     .contains("X-Consul-Translate-Addresses: true\r\n");
-            assertThat(strict.ask("GET", "/v1/exactx"))
+            assertThat(strict.call("GET", "/v1/exactx"))
                     .startsWith("HTTP/1.1 404")
                     .contains("X-Mine: yes");
-            assertThat(strict.ask("GET", "/v1/echo")).startsWith("HTTP/1.1 307").doesNotContain("X-Mine");
+            assertThat(strict.call("GET", "/v1/echo"))
+                    .startsWith("HTTP/1.1 307")
+                    .doesNotContain("X-Mine");
         }
     }
 }

@@ -36,9 +36,9 @@ final class EarlyResponseTest {
      */
     private static String answerBeforeBody(InetSocketAddress address, String head) throws IOException {
         try (RawClient client = new RawClient(address)) {
-            String answer = client.send(head).readAll();
+            String response = client.send(head).readAll();
             client.sendOrFail(new byte[4_000_000]);
-            return answer;
+            return response;
         }
     }
 
@@ -71,7 +71,7 @@ final class EarlyResponseTest {
         List<RawClient> clients = parkAllThatMay();
         try {
             // Connect sequentially, more often than the linger limit, so each connection must release its permit.
-            for (int i = 0; i < HttpServer.MOST_TURNED_AWAY + 10; i++) {
+            for (int i = 0; i < HttpServer.MAX_REJECTED + 10; i++) {
                 assertThat(answerBeforeBody(server.address, HEAD)).startsWith("HTTP/1.1 429");
             }
         } finally {
@@ -84,7 +84,7 @@ final class EarlyResponseTest {
         try (RawClient client = server.connect()) {
             assertThat(client.send("hello\r\n\r\n").readAll()).startsWith("HTTP/1.1 400");
 
-            await().atMost(Linger.LONGEST.multipliedBy(6)).until(() -> isReset(client));
+            await().atMost(Linger.MAX_DURATION.multipliedBy(6)).until(() -> isReset(client));
         }
     }
 

@@ -61,9 +61,9 @@ class ExchangeTest {
             awaitParked(1);
             nextParked().succeed(Response.json("1".getBytes(StandardCharsets.UTF_8)));
 
-            assertThat(client.readAnswer()).endsWith("\r\n\r\n1");
-            assertThat(client.readAnswer()).endsWith("\r\n\r\nPUT b two");
-            assertThat(client.readAnswer()).endsWith("\r\n\r\n\"exact\"");
+            assertThat(client.readResponse()).endsWith("\r\n\r\n1");
+            assertThat(client.readResponse()).endsWith("\r\n\r\nPUT b two");
+            assertThat(client.readResponse()).endsWith("\r\n\r\n\"exact\"");
         }
     }
 
@@ -77,9 +77,9 @@ class ExchangeTest {
                     .start(() -> client.send(put("/v1/echo/x", body).repeat(200)));
             nextParked().succeed(Response.empty());
 
-            assertThat(client.readAnswer()).contains("Content-Length: 0");
+            assertThat(client.readResponse()).contains("Content-Length: 0");
             for (int i = 0; i < 200; i++) {
-                assertThat(client.readAnswer()).endsWith("PUT x " + body);
+                assertThat(client.readResponse()).endsWith("PUT x " + body);
             }
             sender.join();
         } catch (InterruptedException interrupted) {
@@ -93,8 +93,8 @@ class ExchangeTest {
             for (char c : (put("/v1/echo/slow", "body") + get("/v1/exact")).toCharArray()) {
                 client.send(String.valueOf(c));
             }
-            assertThat(client.readAnswer()).endsWith("PUT slow body");
-            assertThat(client.readAnswer()).endsWith("\"exact\"");
+            assertThat(client.readResponse()).endsWith("PUT slow body");
+            assertThat(client.readResponse()).endsWith("\"exact\"");
         }
     }
 
@@ -105,8 +105,8 @@ class ExchangeTest {
                     + "Transfer-Encoding: chunked\r\n\r\n3;a=b\r\nabc\r\nA\r\n0123456789\r\n0\r\nX: y\r\n\r\n");
             client.send(get("/v1/exact"));
 
-            assertThat(client.readAnswer()).endsWith("PUT c abc0123456789");
-            assertThat(client.readAnswer()).endsWith("\"exact\"");
+            assertThat(client.readResponse()).endsWith("PUT c abc0123456789");
+            assertThat(client.readResponse()).endsWith("\"exact\"");
         }
     }
 
@@ -115,9 +115,9 @@ class ExchangeTest {
         try (RawClient client = server.connect()) {
             client.send(put("/v1/nothing", "x".repeat(200_000)) + put("/v1/exact", "y") + get("/v1/exact"));
 
-            assertThat(client.readAnswer()).startsWith("HTTP/1.1 404");
-            assertThat(client.readAnswer()).startsWith("HTTP/1.1 405");
-            assertThat(client.readAnswer()).startsWith("HTTP/1.1 200");
+            assertThat(client.readResponse()).startsWith("HTTP/1.1 404");
+            assertThat(client.readResponse()).startsWith("HTTP/1.1 405");
+            assertThat(client.readResponse()).startsWith("HTTP/1.1 200");
         }
     }
 
@@ -133,8 +133,8 @@ class ExchangeTest {
         String expecting = HOST + "Expect: 100-continue\r\nContent-Length: ";
         try (RawClient client = server.connect()) {
             client.send("PUT /v1/echo/e HTTP/1.1\r\n" + expecting + "2\r\n\r\n");
-            assertThat(client.readAnswer()).isEqualTo("HTTP/1.1 100 Continue\r\n\r\n");
-            assertThat(client.send("ok").readAnswer()).endsWith("PUT e ok");
+            assertThat(client.readResponse()).isEqualTo("HTTP/1.1 100 Continue\r\n\r\n");
+            assertThat(client.send("ok").readResponse()).endsWith("PUT e ok");
         }
         assertThat(server.exchange("PUT /v1/small/e HTTP/1.1\r\n" + expecting + "101\r\n\r\n"))
                 .startsWith("HTTP/1.1 413");
@@ -144,19 +144,19 @@ class ExchangeTest {
 
     @Test
     void letsTheEndpointRefuseALargeBodyAfterItsOtherChecks() {
-        String refusal = "too large, max size: 100 bytes. See"
+        String rejection = "too large, max size: 100 bytes. See"
                 + " https://developer.hashicorp.com/docs/agent/config/config-files#kv_max_value_size.";
 
         assertThat(server.exchange(put("/v1/small/k", "x".repeat(101))))
                 .startsWith("HTTP/1.1 413 Request Entity Too Large")
-                .endsWith("Request body(101 bytes) " + refusal);
+                .endsWith("Request body(101 bytes) " + rejection);
         assertThat(server.exchange(put("/v1/small/", "x".repeat(101))))
                 .startsWith("HTTP/1.1 400")
                 .endsWith("Missing key name");
         String chunked = "PUT /v1/small/k HTTP/1.1\r\n" + HOST + "Transfer-Encoding: chunked\r\n\r\n65\r\n";
         assertThat(server.exchange(chunked + "x".repeat(101) + "\r\n0\r\n\r\n"))
-                .endsWith("Request body(101 bytes) " + refusal);
-        assertThat(server.ask("PUT", "/v1/small/k")).endsWith("true");
+                .endsWith("Request body(101 bytes) " + rejection);
+        assertThat(server.call("PUT", "/v1/small/k")).endsWith("true");
     }
 
     @Test
@@ -170,10 +170,10 @@ class ExchangeTest {
 
     @Test
     void sendsLargeResponsesCompletely() {
-        String answer = server.ask("GET", "/v1/large?size=20000000");
+        String response = server.call("GET", "/v1/large?size=20000000");
 
-        assertThat(answer).contains("Content-Length: 20000000\r\n");
-        assertThat(answer.length() - answer.indexOf("\r\n\r\n") - 4).isEqualTo(20_000_000);
+        assertThat(response).contains("Content-Length: 20000000\r\n");
+        assertThat(response.length() - response.indexOf("\r\n\r\n") - 4).isEqualTo(20_000_000);
     }
 
     @ParameterizedTest
@@ -189,17 +189,17 @@ class ExchangeTest {
         "deflate, false"
     })
     void compressesWhenGzipIsAccepted(String accepted, boolean compressed) throws IOException {
-        String answer = server.ask("GET", "/v1/large?size=1400", "Accept-Encoding: " + accepted);
+        String response = server.call("GET", "/v1/large?size=1400", "Accept-Encoding: " + accepted);
 
-        assertThat(answer.contains("Content-Encoding: gzip\r\n")).isEqualTo(compressed);
-        byte[] body = answer.substring(answer.indexOf("\r\n\r\n") + 4).getBytes(StandardCharsets.ISO_8859_1);
+        assertThat(response.contains("Content-Encoding: gzip\r\n")).isEqualTo(compressed);
+        byte[] body = response.substring(response.indexOf("\r\n\r\n") + 4).getBytes(StandardCharsets.ISO_8859_1);
         byte[] plain = compressed ? new GZIPInputStream(new ByteArrayInputStream(body)).readAllBytes() : body;
         assertThat(plain).hasSize(1400);
     }
 
     @Test
     void doesNotCompressSmallResponses() {
-        assertThat(server.ask("GET", "/v1/large?size=1399", "Accept-Encoding: gzip"))
+        assertThat(server.call("GET", "/v1/large?size=1399", "Accept-Encoding: gzip"))
                 .doesNotContain("Content-Encoding");
     }
 
@@ -210,8 +210,8 @@ class ExchangeTest {
                 .doesNotContain("Connection:");
         try (RawClient client = server.connect()) {
             String request = "GET /v1/exact HTTP/1.0\r\nConnection: keep-alive\r\n\r\n";
-            assertThat(client.send(request).readAnswer()).contains("Connection: keep-alive\r\n");
-            assertThat(client.send(request).readAnswer()).startsWith("HTTP/1.0 200 OK");
+            assertThat(client.send(request).readResponse()).contains("Connection: keep-alive\r\n");
+            assertThat(client.send(request).readResponse()).startsWith("HTTP/1.0 200 OK");
         }
     }
 
@@ -262,7 +262,7 @@ class ExchangeTest {
             Thread.ofVirtual().start(() -> reply.succeed(Responses.TRUE));
         }
         for (RawClient client : clients) {
-            assertThat(client.readAnswer()).endsWith("true");
+            assertThat(client.readResponse()).endsWith("true");
             client.close();
         }
     }
@@ -281,12 +281,12 @@ class ExchangeTest {
         }
         clients.forEach(RawClient::close);
         await().untilAtomic(server.cancelled, equalTo(200));
-        assertThat(server.ask("GET", "/v1/exact")).startsWith("HTTP/1.1 200 OK");
+        assertThat(server.call("GET", "/v1/exact")).startsWith("HTTP/1.1 200 OK");
     }
 
     @Test
     void reportsAHandlerFailure() {
-        assertThat(server.ask("GET", "/v1/fails")).startsWith("HTTP/1.1 500").contains("internal error");
+        assertThat(server.call("GET", "/v1/fails")).startsWith("HTTP/1.1 500").contains("internal error");
     }
 
     @Test

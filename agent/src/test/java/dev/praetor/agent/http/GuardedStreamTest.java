@@ -7,9 +7,9 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.TryAgainException;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.TryAgainException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -46,7 +46,7 @@ class GuardedStreamTest {
             }
 
             @Override
-            public void breakOff() {
+            public void abort() {
                 ended = true;
             }
         });

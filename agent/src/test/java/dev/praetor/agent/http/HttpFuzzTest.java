@@ -156,7 +156,7 @@ class HttpFuzzTest {
                     }
                 }
                 try (RawClient good = server.connect()) {
-                    assertThat(good.send(GOOD).readAnswer())
+                    assertThat(good.send(GOOD).readResponse())
                             .as("seed %d, round %d", seed, round)
                             .endsWith("\r\n\r\nPUT k hello");
                 }

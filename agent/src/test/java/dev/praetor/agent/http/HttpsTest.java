@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.praetor.base.tls.FreshAuthority;
+import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.ServerTls;
 import dev.praetor.base.tls.TlsContexts;
@@ -43,8 +43,8 @@ final class HttpsTest {
     private static final List<String> VERSIONS = List.of("TLSv1.2", "TLSv1.3");
 
     private final TlsLibrary library;
-    private final FreshAuthority authority = new FreshAuthority("authority");
-    private final FreshAuthority stranger = new FreshAuthority("authority");
+    private final EphemeralCa authority = new EphemeralCa("authority");
+    private final EphemeralCa stranger = new EphemeralCa("authority");
     private final Identity identity = authority.issue("server", "127.0.0.1");
     private final TestServer server = new TestServer(patient(Duration.ofSeconds(30)));
 

@@ -62,7 +62,7 @@ final class LargeRequestTest {
             assertThat(refused.take())
                     .startsWith("HTTP/1.1 503 Service Unavailable\r\n")
                     .contains("Too many large requests at once: requests in progress use 8388608 bytes");
-            assertThat(server.ask("PUT", "/v1/echo/x")).startsWith("HTTP/1.1 200 OK");
+            assertThat(server.call("PUT", "/v1/echo/x")).startsWith("HTTP/1.1 200 OK");
         }
     }
 
@@ -80,7 +80,7 @@ final class LargeRequestTest {
             Thread sending = Thread.ofVirtual()
                     .start(() -> greedy.send("GET /v1/call?name=greedy HTTP/1.1\r\nHost: x\r\n\r\n".repeat(ahead)));
             Thread reading = Thread.ofVirtual().start(greedy::readAll);
-            other.readAnswer();
+            other.readResponse();
             List<String> calls = List.copyOf(server.calls);
             greedy.sendNothingMore();
             sending.join();

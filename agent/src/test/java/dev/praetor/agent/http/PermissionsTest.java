@@ -2,7 +2,7 @@ package dev.praetor.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.agent.LocalParts;
+import dev.praetor.agent.LocalComponents;
 import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.cache.AgentCache;
@@ -36,13 +36,13 @@ import dev.praetor.model.acl.rule.RulesException;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.event.UserEvent;
 import dev.praetor.model.event.UserEventEncoding;
-import dev.praetor.server.Pools;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.server.cluster.Pools;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -88,7 +88,7 @@ class PermissionsTest {
     private final Routes routes = new Routes();
     private final Router nobody = new Nobody();
     private final AgentCache cache = new AgentCache(nobody, Clock.SYSTEM, timers, new Random(1), 10);
-    private final LocalParts local = new LocalParts(
+    private final LocalComponents local = new LocalComponents(
             NODE,
             state,
             CheckSettings.DEFAULTS,
@@ -143,7 +143,7 @@ class PermissionsTest {
 
     private static final class Alone implements AgentDescription {
 
-        private final Pools pools = Pools.alone(member("n"), member("n.dc1"));
+        private final Pools pools = Pools.standalone(member("n"), member("n.dc1"));
 
         private static Member member(String name) {
             return new Member(
@@ -195,7 +195,7 @@ class PermissionsTest {
         }
     }
 
-    private static Reply<Permissions> rights(String rules) {
+    private static Reply<Permissions> permissions(String rules) {
         try {
             RuleSet set = RuleSet.parse(rules);
             return Reply.of(new Permissions(Authorizer.of(List.of(set), false), "a"));
@@ -208,7 +208,7 @@ class PermissionsTest {
     void start() throws IOException {
         LiveSettings settings = new LiveSettings(HttpSettings.defaults());
         Api servers = new Api(nobody, cache, settings, "dc1", "n", () -> "");
-        AclGuard guard = new AclGuard(PermissionsTest::rights, servers.parameters()::token, "n");
+        AclGuard guard = new AclGuard(PermissionsTest::permissions, servers.parameters()::token, "n");
         api = local.api(servers.parameters(), guard);
         AgentRoutes.registerLocal(routes, api);
         AgentRoutes.registerSelf(
@@ -294,7 +294,7 @@ class PermissionsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> eachLevelAllowsWhatItShould() throws IOException {
+    Stream<DynamicTest> enforcesEachAccessLevel() throws IOException {
         return rows().stream()
                 .map(row -> DynamicTest.dynamicTest(
                         row.request() + " by " + row.rule() + ":" + row.access(), () -> check(row)));

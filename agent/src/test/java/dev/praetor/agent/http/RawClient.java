@@ -11,14 +11,14 @@ import java.nio.charset.StandardCharsets;
 
 /** A client that sends and reads raw bytes. */
 final class RawClient implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     private final Socket socket = new Socket();
 
     RawClient(InetSocketAddress server) {
         try {
-            socket.connect(server, PATIENCE_MILLIS);
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.connect(server, TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.setTcpNoDelay(true);
         } catch (IOException cause) {
             throw new UncheckedIOException(cause);
@@ -67,7 +67,7 @@ final class RawClient implements AutoCloseable {
     }
 
     /** Reads one response: the head and Content-Length bytes of body. */
-    String readAnswer() throws IOException {
+    String readResponse() throws IOException {
         InputStream in = socket.getInputStream();
         StringBuilder head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {

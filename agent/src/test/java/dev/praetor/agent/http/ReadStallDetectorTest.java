@@ -28,7 +28,7 @@ final class ReadStallDetectorTest {
     }
 
     private void waitHalfAMinute() {
-        channel.advanceTimeBy(ReadStallDetector.PATIENCE_SECONDS, TimeUnit.SECONDS);
+        channel.advanceTimeBy(ReadStallDetector.TIMEOUT_SECONDS, TimeUnit.SECONDS);
         channel.runScheduledPendingTasks();
     }
 

@@ -17,9 +17,9 @@ class RequestMemoryTest {
     @Test
     void rejectsTooManyQueryParameters() {
         try (TestServer server = new TestServer()) {
-            assertThat(server.ask("GET", "/v1/exact?" + "a&".repeat(10_000) + "&&"))
+            assertThat(server.call("GET", "/v1/exact?" + "a&".repeat(10_000) + "&&"))
                     .startsWith("HTTP/1.1 200");
-            assertThat(server.ask("GET", "/v1/exact?" + "a&".repeat(10_001)))
+            assertThat(server.call("GET", "/v1/exact?" + "a&".repeat(10_001)))
                     .startsWith("HTTP/1.1 400")
                     .endsWith("Too many query parameters: the limit is 10000");
         }
@@ -33,14 +33,14 @@ class RequestMemoryTest {
             first.send("GET /v1/wait" + query + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
             await().atMost(Duration.ofMinutes(1)).until(() -> !server.parked.isEmpty());
 
-            assertThat(server.ask("GET", "/v1/exact" + query))
+            assertThat(server.call("GET", "/v1/exact" + query))
                     .startsWith("HTTP/1.1 503")
                     .contains(LIMIT + " bytes");
-            assertThat(server.ask("GET", "/v1/exact")).startsWith("HTTP/1.1 200");
+            assertThat(server.call("GET", "/v1/exact")).startsWith("HTTP/1.1 200");
 
             server.parked.remove().succeed(Responses.TRUE);
             assertThat(first.readAll()).startsWith("HTTP/1.1 200");
-            assertThat(server.ask("GET", "/v1/exact" + query)).startsWith("HTTP/1.1 200");
+            assertThat(server.call("GET", "/v1/exact" + query)).startsWith("HTTP/1.1 200");
         }
     }
 

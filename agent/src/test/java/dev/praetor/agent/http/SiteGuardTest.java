@@ -45,7 +45,7 @@ final class SiteGuardTest {
                 hosts);
     }
 
-    private static String ask(TestServer server, String method, String host, String... headers) {
+    private static String call(TestServer server, String method, String host, String... headers) {
         String more = headers.length == 0 ? "" : String.join("\r\n", headers) + "\r\n";
         return server.exchange(
                 method + " /v1/echo/k HTTP/1.1\r\nHost: " + host + "\r\n" + more + "Connection: close\r\n\r\n");
@@ -55,12 +55,13 @@ final class SiteGuardTest {
     @ValueSource(
             strings = {"http://evil.example", "https://evil.example:8500", "null", "http://localhost.evil.example"})
     void rejectsCrossSiteWrites(String origin) {
-        assertThat(ask(server, "PUT", "localhost:8500", "Origin: " + origin))
+        assertThat(call(server, "PUT", "localhost:8500", "Origin: " + origin))
                 .startsWith(FORBIDDEN)
                 .contains("\"" + origin + "\"")
                 .contains("http_config.response_headers = { \"Access-Control-Allow-Origin\" = \"" + origin + "\" }");
-        assertThat(ask(server, "DELETE", "localhost:8500", "Origin: " + origin)).startsWith(FORBIDDEN);
-        assertThat(ask(server, "GET", "localhost:8500", "Origin: " + origin)).startsWith(OK);
+        assertThat(call(server, "DELETE", "localhost:8500", "Origin: " + origin))
+                .startsWith(FORBIDDEN);
+        assertThat(call(server, "GET", "localhost:8500", "Origin: " + origin)).startsWith(OK);
     }
 
     @ParameterizedTest
@@ -71,20 +72,20 @@ final class SiteGuardTest {
         "https://Consul.Example, consul.example",
     })
     void acceptsSameSiteWrites(String origin, String host) {
-        assertThat(ask(server, "PUT", host, "Origin: " + origin)).startsWith(OK);
+        assertThat(call(server, "PUT", host, "Origin: " + origin)).startsWith(OK);
     }
 
     /** By default, nginx sets Host to the agent's address. */
     @ParameterizedTest
     @ValueSource(strings = {"Sec-Fetch-Site: same-origin", "X-Forwarded-Host: consul.example"})
     void acceptsSameSiteWritesThroughAProxy(String header) {
-        assertThat(ask(server, "PUT", "127.0.0.1:8500", "Origin: https://consul.example", header))
+        assertThat(call(server, "PUT", "127.0.0.1:8500", "Origin: https://consul.example", header))
                 .startsWith(OK);
     }
 
     @Test
     void acceptsWritesWithoutAnOriginForAnyHost() {
-        assertThat(ask(server, "PUT", "anything.example")).startsWith(OK);
+        assertThat(call(server, "PUT", "anything.example")).startsWith(OK);
     }
 
     @ParameterizedTest
@@ -92,7 +93,7 @@ final class SiteGuardTest {
     void acceptsWritesFromTheConfiguredCorsOrigin(String allowed, int status) {
         HttpSettings settings = settings(List.of(new Response.Header("access-control-allow-origin", allowed)), null);
         try (TestServer other = new TestServer(settings)) {
-            assertThat(ask(other, "PUT", "localhost", "Origin: http://dashboard.example"))
+            assertThat(call(other, "PUT", "localhost", "Origin: http://dashboard.example"))
                     .startsWith("HTTP/1.1 " + status);
         }
     }
@@ -110,11 +111,11 @@ final class SiteGuardTest {
                     "192.168.1.7:8500",
                     "laptop:8500",
                     "consul.service.consul:8500")) {
-                assertThat(ask(guarded, "GET", host)).as(host).startsWith(OK);
+                assertThat(call(guarded, "GET", host)).as(host).startsWith(OK);
             }
             for (String host :
                     List.of("evil.example:8500", "127.0.0.1.evil.example", "not.consul.example", "localhost.evil")) {
-                assertThat(ask(guarded, "GET", host))
+                assertThat(call(guarded, "GET", host))
                         .as(host)
                         .startsWith(FORBIDDEN)
                         .contains("\"" + host + "\"")

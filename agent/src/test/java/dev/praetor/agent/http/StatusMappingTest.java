@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.feature.FeatureErrors;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import org.junit.jupiter.api.Test;
 
 class StatusMappingTest {
@@ -13,6 +13,6 @@ class StatusMappingTest {
     void unavailableFeatureIs501AfterForwarding() {
         String error = FeatureErrors.unavailable(new Feature("history"), "requires an upgrade of s2");
         RpcException forwarded = new RpcException("rpc error making call: raft apply failed: " + error);
-        assertThat(StatusMapping.answer(forwarded).status()).isEqualTo(501);
+        assertThat(StatusMapping.response(forwarded).status()).isEqualTo(501);
     }
 }

@@ -28,7 +28,7 @@ final class StreamTest {
     void streamsChunksAndServesTheNextRequest() throws Exception {
         try (RawClient client = server.connect()) {
             Streaming.Output output = begun(client, "1.1");
-            assertThat(client.readAnswer())
+            assertThat(client.readResponse())
                     .startsWith("HTTP/1.1 200 OK\r\n")
                     .contains("Transfer-Encoding: chunked\r\n")
                     .doesNotContain("Content-Type")

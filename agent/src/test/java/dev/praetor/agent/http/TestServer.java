@@ -174,7 +174,7 @@ final class TestServer implements AutoCloseable {
     }
 
     /** Sends a request without a body and returns the full response. */
-    String ask(String method, String target, String... headers) {
+    String call(String method, String target, String... headers) {
         String more = headers.length == 0 ? "" : String.join("\r\n", headers) + "\r\n";
         return exchange(method + " " + target + " HTTP/1.1\r\nHost: x\r\n" + more + "Connection: close\r\n\r\n");
     }

@@ -30,16 +30,16 @@ final class UnixSocketTest {
         server.close();
     }
 
-    private static String ask(Path socket, String method) throws IOException {
+    private static String call(Path socket, String method) throws IOException {
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.connect(UnixDomainSocketAddress.of(socket));
             String request = method + " /v1/echo/a HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
             channel.write(ByteBuffer.wrap(request.getBytes(StandardCharsets.US_ASCII)));
-            ByteBuffer answer = ByteBuffer.allocate(8192);
-            while (channel.read(answer) >= 0) {
+            ByteBuffer response = ByteBuffer.allocate(8192);
+            while (channel.read(response) >= 0) {
                 // until the server closes
             }
-            return new String(answer.array(), 0, answer.position(), StandardCharsets.ISO_8859_1);
+            return new String(response.array(), 0, response.position(), StandardCharsets.ISO_8859_1);
         }
     }
 
@@ -48,7 +48,7 @@ final class UnixSocketTest {
         Path socket = directory.resolve("http.sock");
         Files.writeString(socket, "left behind");
         server.bind(socket, UnixSocketFile.PLAIN);
-        assertThat(ask(socket, "GET")).startsWith("HTTP/1.1 200").endsWith("GET a ");
+        assertThat(call(socket, "GET")).startsWith("HTTP/1.1 200").endsWith("GET a ");
     }
 
     @Test
@@ -104,9 +104,9 @@ final class UnixSocketTest {
                 false,
                 plain.queryTimes(),
                 null));
-        assertThat(ask(socket, "PUT"))
+        assertThat(call(socket, "PUT"))
                 .startsWith("HTTP/1.1 500")
                 .endsWith("unable to parse remote addr: address @: missing port in address");
-        assertThat(ask(socket, "GET")).startsWith("HTTP/1.1 200");
+        assertThat(call(socket, "GET")).startsWith("HTTP/1.1 200");
     }
 }

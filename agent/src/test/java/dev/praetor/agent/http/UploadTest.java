@@ -33,7 +33,7 @@ final class UploadTest {
         socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static String answer(Socket socket) throws IOException {
+    private static String response(Socket socket) throws IOException {
         BufferedReader in =
                 new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
         StringBuilder head = new StringBuilder();
@@ -68,12 +68,12 @@ final class UploadTest {
                 byte[] body = body(length);
                 send(socket, "PUT /v1/upload/a HTTP/1.1\r\nHost: x\r\nContent-Length: " + length + "\r\n\r\n");
                 socket.getOutputStream().write(body);
-                assertThat(answer(socket)).startsWith("HTTP/1.1 200 OK").endsWith(expected(body));
+                assertThat(response(socket)).startsWith("HTTP/1.1 200 OK").endsWith(expected(body));
             }
             send(socket, "PUT /v1/upload/a HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n");
-            assertThat(answer(socket)).endsWith("0 0");
+            assertThat(response(socket)).endsWith("0 0");
             send(socket, "PUT /v1/upload/a HTTP/1.1\r\nHost: x\r\n\r\nGET /v1/exact HTTP/1.1\r\nHost: x\r\n\r\n");
-            assertThat(answer(socket)).endsWith("0 0");
+            assertThat(response(socket)).endsWith("0 0");
         }
     }
 
@@ -92,7 +92,7 @@ final class UploadTest {
                 at += count;
             }
             send(socket, "0\r\n\r\n");
-            assertThat(answer(socket)).startsWith("HTTP/1.1 200 OK").endsWith(expected(body));
+            assertThat(response(socket)).startsWith("HTTP/1.1 200 OK").endsWith(expected(body));
         }
     }
 
@@ -112,7 +112,7 @@ final class UploadTest {
             assertThat(sent).as("most of it cannot be under way").isNotDone();
             assertThat(server.uploaded).hasValue(0);
             server.uploadGate.release();
-            assertThat(answer(socket)).endsWith(expected(body));
+            assertThat(response(socket)).endsWith(expected(body));
         }
     }
 
@@ -120,7 +120,7 @@ final class UploadTest {
     void respondsBeforeTheBodyArrives() throws IOException {
         try (Socket socket = connect()) {
             send(socket, "PUT /v1/upload/refused HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n\r\nabc");
-            assertThat(answer(socket))
+            assertThat(response(socket))
                     .startsWith("HTTP/1.1 500")
                     .contains("Connection: close")
                     .endsWith("refused");
@@ -144,7 +144,7 @@ final class UploadTest {
             send(
                     socket,
                     "PUT /v1/upload/a HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nabcde\r\nzz\r\n");
-            assertThat(answer(socket))
+            assertThat(response(socket))
                     .startsWith("HTTP/1.1 500")
                     .contains("Connection: close")
                     .endsWith("invalid byte in chunk length");
@@ -206,7 +206,7 @@ final class UploadTest {
             await().until(() -> !server.streams.isEmpty());
             Streaming.Output output = server.streams.remove();
             assertThat(output.put("abc".getBytes(StandardCharsets.US_ASCII))).isTrue();
-            output.breakOff();
+            output.abort();
             String received = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
             assertThat(received).startsWith("HTTP/1.1 200 OK").doesNotEndWith("0\r\n\r\n");
         }

@@ -46,7 +46,7 @@ final class WriteStallDetectorTest {
     }
 
     private void waitHalfAMinute() {
-        channel.advanceTimeBy(WriteStallDetector.PATIENCE_SECONDS, TimeUnit.SECONDS);
+        channel.advanceTimeBy(WriteStallDetector.TIMEOUT_SECONDS, TimeUnit.SECONDS);
         channel.runScheduledPendingTasks();
     }
 

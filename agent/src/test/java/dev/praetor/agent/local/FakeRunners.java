@@ -10,11 +10,11 @@ public final class FakeRunners implements CheckRunners {
     final List<String> calls = new ArrayList<>();
 
     @Nullable
-    String refusal;
+    String rejection;
 
     @Override
-    public @Nullable String refusal(CheckType type, Origin origin) {
-        return refusal;
+    public @Nullable String rejection(CheckType type, Origin origin) {
+        return rejection;
     }
 
     @Override

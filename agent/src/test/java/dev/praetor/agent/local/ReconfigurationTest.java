@@ -112,7 +112,7 @@ class ReconfigurationTest {
                         + " &{ c  zz   []   false map[]   false  false  0s    false   false   0s 1s 0 0 0 0s 4096 {}}");
         assertThatThrownBy(() -> reconfigure(List.of(), List.of("{\"ttl\":\"1s\"}")))
                 .hasMessageStartingWith("Failed reloading checks: Failed to register check '': CheckID missing &{");
-        runners.refusal = "no";
+        runners.rejection = "no";
         assertThatThrownBy(() -> reconfigure(List.of("{\"name\":\"v\",\"check\":{\"args\":[\"x\"]}}"), List.of()))
                 .hasMessage("Failed reloading services: Failed to register service \"v\": no");
         assertThat(state.snapshot()).isSameAs(before);

@@ -125,7 +125,7 @@ class RegistrarTest {
 
     @Test
     void rejectsTheWholeServiceIfACheckCannotRun() {
-        runners.refusal = "Scripts are disabled";
+        runners.rejection = "Scripts are disabled";
         assertThatThrownBy(() -> register("{\"Name\":\"bad\",\"Check\":{\"Args\":[\"a\"],\"Interval\":\"1s\"}}"))
                 .isInstanceOf(DefinitionRejectedException.class);
         assertThat(state.snapshot().services()).isEmpty();

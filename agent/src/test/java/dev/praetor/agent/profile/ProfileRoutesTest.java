@@ -16,8 +16,8 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.RpcException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -198,18 +198,18 @@ class ProfileRoutesTest {
     @Test
     void clientDisconnectStopsItsRecordingAndFreesTheSlot() throws Exception {
         AtomicInteger ended = new AtomicInteger();
-        CountDownLatch began = new CountDownLatch(1);
+        CountDownLatch started = new CountDownLatch(1);
         Reply<Response> reply = RunningProfile.begin(
-                new Work(blocking, timers),
+                new ProfileExecutor(blocking, timers),
                 Duration.ofHours(1),
                 () -> {
-                    FlightRecording recording = Recorded.PROCESSOR.start();
-                    began.countDown();
+                    FlightRecording recording = RecordedEventType.PROCESSOR.start();
+                    started.countDown();
                     return recording;
                 },
                 recording -> Pages.text("never"),
                 ended::incrementAndGet);
-        assertThat(began.await(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(started.await(60, TimeUnit.SECONDS)).isTrue();
         reply.cancel();
         Awaitility.await().untilAsserted(() -> assertThat(ended).hasValue(1));
     }
@@ -218,7 +218,7 @@ class ProfileRoutesTest {
     @Test
     void requiresOperatorPermissionWhenAclsAreEnabled() {
         Permissions operator = new Permissions(Authorizer.everything(), "a");
-        LocalPermissions rights = token -> switch (token) {
+        LocalPermissions permissions = token -> switch (token) {
             case "operator" -> Reply.of(operator);
             case "" -> Reply.of(new Permissions(Authorizer.nothing(), ""));
             default -> Reply.failed(new RpcException("ACL not found"));
@@ -227,7 +227,7 @@ class ProfileRoutesTest {
         ProfileRoutes.register(
                 routes,
                 () -> false,
-                new AclGuard(rights, CommonParameters::headerToken, "n"),
+                new AclGuard(permissions, CommonParameters::headerToken, "n"),
                 blocking,
                 timers,
                 Clock.SYSTEM);

@@ -39,8 +39,8 @@ class DataDirectoryTest {
 
     @Test
     void keepsItsNodeId() throws StartException {
-        String made = DataDirectory.open(parent).nodeId("", MADE);
-        assertThat(DataDirectory.open(parent).nodeId("", MADE)).isEqualTo(made);
+        String created = DataDirectory.open(parent).nodeId("", MADE);
+        assertThat(DataDirectory.open(parent).nodeId("", MADE)).isEqualTo(created);
         assertThat(DataDirectory.open(parent).nodeId(ID, MADE)).isEqualTo(ID);
         assertThat(DataDirectory.open(parent).nodeId("", MADE)).isEqualTo(ID);
     }

@@ -30,11 +30,11 @@ class FileWatchTest {
             looks.add(marks(mark));
         }
         FileWatch watch = new FileWatch(looks::remove);
-        List<Boolean> told = new ArrayList<>();
+        List<Boolean> notified = new ArrayList<>();
         while (!looks.isEmpty()) {
-            told.add(watch.changed());
+            notified.add(watch.changed());
         }
-        assertThat(told).containsExactly(false, false, false, true, false, false, false, false);
+        assertThat(notified).containsExactly(false, false, false, true, false, false, false, false);
     }
 
     @Test

@@ -12,37 +12,37 @@ class HeapWatchTest {
     private long now;
     private long collecting;
 
-    private Verdict look(long data, long collected) {
+    private Verdict check(long data, long collected) {
         now += 5_000;
         collecting += collected;
-        return watch.look(data, 1_200, collecting, now);
+        return watch.check(data, 1_200, collecting, now);
     }
 
     @Test
     void warnsOnceWhenLiveDataFillsThreeQuartersOfTheHeap() {
-        assertThat(look(899, 10)).isEqualTo(Verdict.FINE);
-        assertThat(look(900, 10)).isEqualTo(Verdict.WARN);
-        assertThat(look(1_000, 10)).isEqualTo(Verdict.FINE);
-        assertThat(look(850, 10)).isEqualTo(Verdict.FINE);
-        assertThat(look(950, 10)).isEqualTo(Verdict.FINE);
-        assertThat(look(799, 10)).isEqualTo(Verdict.FINE);
-        assertThat(look(900, 10)).isEqualTo(Verdict.WARN);
+        assertThat(check(899, 10)).isEqualTo(Verdict.FINE);
+        assertThat(check(900, 10)).isEqualTo(Verdict.WARN);
+        assertThat(check(1_000, 10)).isEqualTo(Verdict.FINE);
+        assertThat(check(850, 10)).isEqualTo(Verdict.FINE);
+        assertThat(check(950, 10)).isEqualTo(Verdict.FINE);
+        assertThat(check(799, 10)).isEqualTo(Verdict.FINE);
+        assertThat(check(900, 10)).isEqualTo(Verdict.WARN);
     }
 
     @Test
     void exitsOnGcThrashing() {
-        assertThat(look(1_100, 4_900)).isEqualTo(Verdict.WARN);
-        for (int i = 2; i < HeapWatch.LOST_LOOKS; i++) {
-            assertThat(look(1_100, 4_900)).isEqualTo(Verdict.FINE);
+        assertThat(check(1_100, 4_900)).isEqualTo(Verdict.WARN);
+        for (int i = 2; i < HeapWatch.EXHAUSTED_CHECKS; i++) {
+            assertThat(check(1_100, 4_900)).isEqualTo(Verdict.FINE);
         }
-        assertThat(look(1_100, 4_900)).isEqualTo(Verdict.END);
+        assertThat(check(1_100, 4_900)).isEqualTo(Verdict.END);
     }
 
     @Test
     void keepsRunningIfThereIsProgressBetweenCollections() {
-        look(1_100, 4_900);
+        check(1_100, 4_900);
         for (int i = 0; i < 20; i++) {
-            assertThat(look(1_100, i % 3 == 0 ? 4_000 : 4_900)).isEqualTo(Verdict.FINE);
+            assertThat(check(1_100, i % 3 == 0 ? 4_000 : 4_900)).isEqualTo(Verdict.FINE);
         }
     }
 }

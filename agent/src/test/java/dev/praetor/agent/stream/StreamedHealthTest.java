@@ -19,6 +19,12 @@ import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.RpcObserver;
@@ -29,13 +35,7 @@ import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.rpc.port.PortServices;
 import dev.praetor.rpc.port.ServerPort;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
 import dev.praetor.server.route.QueryTimes;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -116,7 +116,7 @@ final class StreamedHealthTest {
                         .build())
                 .build();
         CompletableFuture<Object> result = new CompletableFuture<>();
-        health.call(Methods.HEALTH_SERVICE_NODES, request, Caller.SELF)
+        health.call(HealthMethods.SERVICE_NODES, request, Caller.SELF)
                 .whenDone(outcome -> result.complete(
                         switch (outcome) {
                             case Outcome.Success<RpcResponse<IndexedCheckServiceNodes>> success ->

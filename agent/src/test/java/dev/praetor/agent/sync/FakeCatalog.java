@@ -9,19 +9,20 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceList;
+import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.removal.PendingRemoval;
 import dev.praetor.model.removal.RemovalDoneRequest;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.QueryMetaBuilder;
-import dev.praetor.model.request.RegisterRequest;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.Nothing;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,10 +59,10 @@ final class FakeCatalog implements Router {
     @SuppressWarnings("unchecked") // the method says which type its reply has
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         if (!holding) {
-            return (Reply<RpcResponse<R>>) (Reply<?>) answer(method, request);
+            return (Reply<RpcResponse<R>>) (Reply<?>) response(method, request);
         }
         PendingReply<RpcResponse<R>> pending = new PendingReply<>();
-        held.add(() -> ((Reply<RpcResponse<R>>) (Reply<?>) answer(method, request)).whenDone(pending::complete));
+        held.add(() -> ((Reply<RpcResponse<R>>) (Reply<?>) response(method, request)).whenDone(pending::complete));
         return pending;
     }
 
@@ -73,17 +74,17 @@ final class FakeCatalog implements Router {
         now.forEach(Runnable::run);
     }
 
-    private Reply<? extends RpcResponse<?>> answer(Method<?, ?> method, Object request) {
+    private Reply<? extends RpcResponse<?>> response(Method<?, ?> method, Object request) {
         if (failure != null) {
             return Reply.failed(new RpcException(failure));
         }
-        if (method.equals(Methods.CATALOG_NODE_SERVICE_LIST)) {
+        if (method.equals(CatalogMethods.NODE_SERVICE_LIST)) {
             reads++;
             NodeServiceList list = new NodeServiceList(node, List.copyOf(services.values()));
             return of(new IndexedNodeServiceList(
                     list, removals.isEmpty() ? null : List.copyOf(removals), new QueryMetaBuilder().build()));
         }
-        if (method.equals(Methods.HEALTH_NODE_CHECKS)) {
+        if (method.equals(HealthMethods.NODE_CHECKS)) {
             return of(new IndexedHealthChecks(List.copyOf(checks.values()), new QueryMetaBuilder().build()));
         }
         return switch (request) {

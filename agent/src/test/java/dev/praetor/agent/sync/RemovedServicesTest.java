@@ -46,7 +46,7 @@ class RemovedServicesTest {
             () -> 1);
     private final Registrar registrar =
             new Registrar(NODE, local, new FakeRunners(), DefinitionStore.NONE, antiEntropy, clock);
-    private final RemovalNews news = new RemovalNews("n", antiEntropy::removalHeard);
+    private final RemovalListener news = new RemovalListener("n", antiEntropy::onRemovalGossip);
 
     private void start() {
         antiEntropy.start(List.of(), registrar::deregisterService);

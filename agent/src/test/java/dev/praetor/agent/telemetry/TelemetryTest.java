@@ -16,28 +16,28 @@ import dev.praetor.gossip.Pool;
 import dev.praetor.model.catalog.IndexedServiceNodes;
 import dev.praetor.model.catalog.ServiceNodeCodec;
 import dev.praetor.model.kv.DirEntryBuilder;
+import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.operator.AutopilotConfig;
-import dev.praetor.model.request.KVSRequest;
 import dev.praetor.model.request.QueryMetaCodec;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.model.request.TombstoneRequest;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.ServerNode;
-import dev.praetor.server.ServerSettings;
-import dev.praetor.server.ServerTimings;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.members.ServerTags;
-import dev.praetor.server.replication.PrimarySettings;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.server.settings.PrimarySettings;
+import dev.praetor.server.settings.ServerSettings;
+import dev.praetor.server.settings.ServerTimings;
 import dev.praetor.server.watch.WatchSettings;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,8 +69,8 @@ class TelemetryTest {
     @Test
     void reportsReplicationProgress() {
         LeaderTelemetry leader = new LeaderTelemetry(metrics);
-        leader.copied("acl-policies", 17);
-        leader.notCopied("config-entries");
+        leader.replicated("acl-policies", 17);
+        leader.replicationFailed("config-entries");
         assertThat(json())
                 .contains("{\"Name\":\"consul.leader.replication.acl-policies.status\",\"Value\":1,")
                 .contains("{\"Name\":\"consul.leader.replication.acl-policies.index\",\"Value\":17,")
@@ -108,8 +108,8 @@ class TelemetryTest {
         raft.snapshotWritten(3_000_000);
         raft.snapshotRead(5_000_000);
         raft.readConfirmed(1_000_000);
-        raft.leaderUnheard();
-        raft.majorityUnheard();
+        raft.leaderContactLost();
+        raft.quorumContactLost();
         assertThat(json())
                 .contains("{\"Name\":\"consul.raft.wal.log_appends\",\"Count\":2,")
                 .contains("{\"Name\":\"consul.raft.wal.log_entries_written\",\"Count\":2,\"Rate\":0.5,\"Sum\":5,")
@@ -172,20 +172,20 @@ class TelemetryTest {
     }
 
     /** Returns the same response to every call. */
-    private record Answering(Object answer) implements Router {
+    private record Answering(Object response) implements Router {
         @Override
         @SuppressWarnings("unchecked") // each test passes a response of the right type
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-            return answer instanceof RuntimeException failure
+            return response instanceof RuntimeException failure
                     ? Reply.failed(failure)
-                    : Reply.of(new RpcResponse<>((R) answer, null));
+                    : Reply.of(new RpcResponse<>((R) response, null));
         }
     }
 
-    private void ask(Object answer, ServiceSpecificRequest request) {
+    private void call(Object response, ServiceSpecificRequest request) {
         List<Outcome<?>> outcomes = new ArrayList<>();
-        new MeteredRouter(new MeteredServer(new Answering(answer), metrics), metrics, "n")
-                .call(Methods.CATALOG_SERVICE_NODES, request, Caller.SELF)
+        new MeteredRouter(new MeteredServer(new Answering(response), metrics), metrics, "n")
+                .call(CatalogMethods.SERVICE_NODES, request, Caller.SELF)
                 .whenDone(outcomes::add);
         assertThat(outcomes).hasSize(1);
     }
@@ -195,16 +195,16 @@ class TelemetryTest {
         Object nothing = new IndexedServiceNodes(List.of(), QueryMetaCodec.ZERO);
         Object one = new IndexedServiceNodes(List.of(ServiceNodeCodec.ZERO), QueryMetaCodec.ZERO);
         ServiceSpecificRequestBuilder web = new ServiceSpecificRequestBuilder().serviceName("web");
-        ask(one, web.build());
-        ask(nothing, web.build());
-        ask(one, web.tagFilter(true).serviceTags(List.of("a", "b")).build());
-        ask(
+        call(one, web.build());
+        call(nothing, web.build());
+        call(one, web.tagFilter(true).serviceTags(List.of("a", "b")).build());
+        call(
                 one,
                 new ServiceSpecificRequestBuilder()
                         .serviceName("web")
                         .connect(true)
                         .build());
-        ask(new IllegalStateException("no leader"), web.build());
+        call(new IllegalStateException("no leader"), web.build());
         assertThat(json())
                 .contains("{\"Name\":\"consul.catalog.service.query\",\"Count\":3,")
                 .contains("{\"Name\":\"consul.catalog.service.not-found\",\"Count\":1,")
@@ -234,7 +234,7 @@ class TelemetryTest {
     void reportsStateGaugesOnceTheServerRuns() throws Exception {
         ServerSettings settings = new ServerSettings(
                 "dc1",
-                PrimarySettings.here("dc1"),
+                PrimarySettings.forPrimary("dc1"),
                 "n",
                 "11111111-2222-3333-4444-555555555555",
                 "127.0.0.1",
@@ -252,7 +252,7 @@ class TelemetryTest {
                 ServerTimings.DEFAULT,
                 WatchSettings.DEFAULT,
                 List.of());
-        Pool lan = ServerTags.alone(settings).lan();
+        Pool lan = ServerTags.standalone(settings).lan();
         assertThat(json()).doesNotContain("state.nodes");
         try (ServerNode node = ServerNode.start(settings, timers, (message, cause) -> {})) {
             new ServerTelemetry(metrics, "dc1", lan, node);

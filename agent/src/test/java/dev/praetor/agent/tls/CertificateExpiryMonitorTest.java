@@ -8,7 +8,7 @@ import dev.praetor.base.metrics.MetricNames;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
-import dev.praetor.base.tls.FreshAuthority;
+import dev.praetor.base.tls.EphemeralCa;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -23,7 +23,7 @@ class CertificateExpiryMonitorTest {
     private static final Instant END = Instant.parse("2026-12-01T12:00:00Z");
 
     private static String notice(Duration left) {
-        return String.valueOf(new CertificateTerm("cert_file", "/etc/s1.pem", END).notice(END.minus(left)));
+        return String.valueOf(new CertificateExpiry("cert_file", "/etc/s1.pem", END).notice(END.minus(left)));
     }
 
     @Test
@@ -40,16 +40,16 @@ class CertificateExpiryMonitorTest {
         X509Certificate brief = certificate(Duration.ofDays(1));
         X509Certificate lasting = certificate(Duration.ofDays(9));
         List<X509Certificate> both = List.of(lasting, brief);
-        assertThat(CertificateTerm.ofChain("a", both).end())
+        assertThat(CertificateExpiry.ofChain("a", both).end())
                 .isEqualTo(brief.getNotAfter().toInstant());
-        assertThat(CertificateTerm.ofAuthorities("ca_file", "a", both).end())
+        assertThat(CertificateExpiry.ofCas("ca_file", "a", both).end())
                 .isEqualTo(lasting.getNotAfter().toInstant());
     }
 
     private static X509Certificate certificate(Duration life) {
-        FreshAuthority authority = new FreshAuthority("authority");
+        EphemeralCa authority = new EphemeralCa("authority");
         return authority.sign(
-                FreshAuthority.content("n", Duration.ofHours(-1), life).build(),
+                EphemeralCa.content("n", Duration.ofHours(-1), life).build(),
                 authority.certificate().getPublicKey());
     }
 
@@ -58,9 +58,9 @@ class CertificateExpiryMonitorTest {
         ManualClock clock = new ManualClock();
         ManualTimers timers = new ManualTimers(clock);
         Instant begin = Instant.ofEpochMilli(clock.wallMillis());
-        List<CertificateTerm> files = List.of(
-                new CertificateTerm("cert_file", "/own.pem", begin.plus(Duration.ofDays(31))),
-                new CertificateTerm("ca_file", "/ca.pem", begin.plus(Duration.ofDays(900))));
+        List<CertificateExpiry> files = List.of(
+                new CertificateExpiry("cert_file", "/own.pem", begin.plus(Duration.ofDays(31))),
+                new CertificateExpiry("ca_file", "/ca.pem", begin.plus(Duration.ofDays(900))));
         List<String> lines = new CopyOnWriteArrayList<>();
         try (Metrics metrics = new Metrics(new MetricNames("consul", "", List.of(), true), clock, timers);
                 LogSystem.Attachment _ = LogSystem.current()

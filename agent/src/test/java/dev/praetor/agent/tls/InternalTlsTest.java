@@ -11,7 +11,7 @@ import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.tls.CertificateAuthority;
 import dev.praetor.base.tls.CertificateContent;
-import dev.praetor.base.tls.FreshAuthority;
+import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.rpc.CallFailedException;
@@ -51,8 +51,8 @@ import org.slf4j.event.Level;
  */
 class InternalTlsTest {
 
-    private final FreshAuthority authority = new FreshAuthority("authority");
-    private final FreshAuthority stranger = new FreshAuthority("stranger");
+    private final EphemeralCa authority = new EphemeralCa("authority");
+    private final EphemeralCa unknown = new EphemeralCa("stranger");
     private final Identity server = authority.issue("server.dc1.consul", "server.dc1.consul");
     private final Identity client = authority.issue("client.dc1.consul", "client.dc1.consul");
     private final Loops loops = Loops.create(1);
@@ -62,7 +62,7 @@ class InternalTlsTest {
     private volatile TransportSecurity serving = TransportSecurity.PLAIN;
     private InetSocketAddress address;
 
-    private InternalTls tls(String rules, @Nullable Identity identity, FreshAuthority trusted) throws TlsException {
+    private InternalTls tls(String rules, @Nullable Identity identity, EphemeralCa trusted) throws TlsException {
         boolean hostname = rules.contains("hostname");
         TlsConfig.Listener listener = new TlsConfig.Listener(
                 "",
@@ -181,7 +181,7 @@ class InternalTlsTest {
                 "failed to read byte: conn=from=127.0.0.1:",
                 "error=\"tls: client didn't provide a certificate\"");
         // Use a CA with the same name, so that the client offers its certificate.
-        raft(tls("outgoing", new FreshAuthority("authority").issue("x", "x"), authority));
+        raft(tls("outgoing", new EphemeralCa("authority").issue("x", "x"), authority));
         logged(
                 "[ERROR]",
                 "failed to read byte: conn=from=127.0.0.1:",
@@ -192,7 +192,7 @@ class InternalTlsTest {
     @Test
     void reportsAnExpiredLocalCertificateOnBothSides() throws Exception {
         Duration before = Duration.ofDays(-9);
-        CertificateContent old = FreshAuthority.content("old", before, Duration.ofDays(-1))
+        CertificateContent old = EphemeralCa.content("old", before, Duration.ofDays(-1))
                 .hosts("server.dc1.consul")
                 .build();
         KeyPair keys = CertificateAuthority.newKeys();
@@ -235,7 +235,7 @@ class InternalTlsTest {
         assertThat(raft(tls("hostname", null, authority)))
                 .isEqualTo("failed to get conn: tls: failed to verify certificate: x509: certificate is valid for"
                         + " client.dc1.consul, not server.dc1.consul");
-        assertThat(raft(tls("outgoing", null, stranger)))
+        assertThat(raft(tls("outgoing", null, unknown)))
                 .isEqualTo("failed to get conn: x509: certificate signed by unknown authority");
         serving = tls("", server, authority);
         assertThat(raft(tls("hostname", null, authority))).isEqualTo("raft");
@@ -286,9 +286,9 @@ class InternalTlsTest {
             }
         });
         Channel kept = open.get(30, TimeUnit.SECONDS);
-        serving = tls("incoming", stranger.issue("server.dc1.consul", "server.dc1.consul"), stranger);
+        serving = tls("incoming", unknown.issue("server.dc1.consul", "server.dc1.consul"), unknown);
         assertThat(raft(tls("outgoing", client, authority))).contains("unknown authority");
-        assertThat(raft(tls("outgoing", stranger.issue("x", "x"), stranger))).isEqualTo("raft");
+        assertThat(raft(tls("outgoing", unknown.issue("x", "x"), unknown))).isEqualTo("raft");
         assertThat(kept.isActive()).isTrue();
         kept.close().sync();
     }

@@ -63,7 +63,7 @@ class AgentWatchesTest {
         public synchronized Reply<Response> handle(Request request) {
             token = request.header("X-Consul-Token");
             if (!Integer.toString(index).equals(request.parameters().first("index"))) {
-                return Reply.of(answer());
+                return Reply.of(response());
             }
             PendingReply<Response> reply = new PendingReply<>(cancelled::incrementAndGet);
             waiting = reply;
@@ -78,11 +78,11 @@ class AgentWatchesTest {
             waiting = null;
             name = to;
             index++;
-            reply.succeed(answer());
+            reply.succeed(response());
             return true;
         }
 
-        private Response answer() {
+        private Response response() {
             return Response.json(("{\"" + name + "\":[]}").getBytes(StandardCharsets.UTF_8))
                     .with("X-Consul-Index", Integer.toString(index));
         }

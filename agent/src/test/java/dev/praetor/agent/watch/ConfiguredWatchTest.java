@@ -103,13 +103,13 @@ class ConfiguredWatchTest {
 
     @Test
     void queriesWithAllServiceTags() throws WatchException {
-        WatchQuery question = parse(
+        WatchQuery request = parse(
                         "{\"type\":\"service\",\"service\":\"web\",\"tag\":[\"a\",\"b\"],\"passingonly\":true,\"args\":\"x\"}")
                 .plan()
-                .question();
+                .request();
 
-        assertThat(question.path()).isEqualTo("/v1/health/service/web");
-        assertThat(question.parameters())
+        assertThat(request.path()).isEqualTo("/v1/health/service/web");
+        assertThat(request.parameters())
                 .containsExactly(
                         new WatchQuery.Parameter("tag", "a"),
                         new WatchQuery.Parameter("tag", "b"),

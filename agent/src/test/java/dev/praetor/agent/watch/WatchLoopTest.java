@@ -44,8 +44,8 @@ class WatchLoopTest {
 
     @Test
     void continuesWhenTheHandlerThrows() {
-        WatchResponse answer = new WatchResponse(200, "7", "", "{}".getBytes(StandardCharsets.UTF_8));
-        assertThatThrownBy(() -> run((plan, last) -> answer)).isInstanceOf(InterruptedException.class);
+        WatchResponse response = new WatchResponse(200, "7", "", "{}".getBytes(StandardCharsets.UTF_8));
+        assertThatThrownBy(() -> run((plan, last) -> response)).isInstanceOf(InterruptedException.class);
         assertThat(failures).containsExactly("java.lang.IllegalStateException: handler broke 5");
     }
 }

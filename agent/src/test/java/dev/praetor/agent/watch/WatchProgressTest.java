@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 class WatchProgressTest {
 
     private static WatchProgress progress(Map<String, Object> parameters) throws WatchException {
-        return new WatchProgress(WatchPlan.parse(parameters).question());
+        return new WatchProgress(WatchPlan.parse(parameters).request());
     }
 
-    private static WatchResponse answer(int status, String index, String body) {
+    private static WatchResponse response(int status, String index, String body) {
         return new WatchResponse(status, index, "", body.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String told(Step step) {
+    private static String notified(Step step) {
         return step instanceof Step.Tell tell
                 ? tell.index() + " " + new String(tell.result(), StandardCharsets.UTF_8)
                 : step.toString();
@@ -33,12 +33,13 @@ class WatchProgressTest {
         WatchProgress progress = progress(Map.of("type", "services"));
 
         assertThat(progress.last()).isEmpty();
-        assertThat(told(progress.answered(answer(200, "5", "{\"consul\":[]}")))).isEqualTo("5 {\"consul\":[]}");
+        assertThat(notified(progress.responded(response(200, "5", "{\"consul\":[]}"))))
+                .isEqualTo("5 {\"consul\":[]}");
         assertThat(progress.last()).isEqualTo("5");
-        assertThat(progress.answered(answer(200, "5", "{\"consul\":[]}"))).isInstanceOf(Step.Again.class);
-        assertThat(progress.answered(answer(200, "6", "{\"consul\":[]}"))).isInstanceOf(Step.Again.class);
+        assertThat(progress.responded(response(200, "5", "{\"consul\":[]}"))).isInstanceOf(Step.Again.class);
+        assertThat(progress.responded(response(200, "6", "{\"consul\":[]}"))).isInstanceOf(Step.Again.class);
         assertThat(progress.last()).isEqualTo("6");
-        assertThat(told(progress.answered(answer(200, "7", "{\"consul\":[],\"web\":[\"a\"]}"))))
+        assertThat(notified(progress.responded(response(200, "7", "{\"consul\":[],\"web\":[\"a\"]}"))))
                 .isEqualTo("7 {\"consul\":[],\"web\":[\"a\"]}");
     }
 
@@ -46,8 +47,8 @@ class WatchProgressTest {
     void aMissingKeyIsNull() throws WatchException {
         WatchProgress progress = progress(Map.of("type", "key", "key", "a"));
 
-        assertThat(told(progress.answered(answer(404, "3", "")))).isEqualTo("3 null");
-        assertThat(told(progress.answered(answer(
+        assertThat(notified(progress.responded(response(404, "3", "")))).isEqualTo("3 null");
+        assertThat(notified(progress.responded(response(
                         200,
                         "4",
                         "[{\"LockIndex\":0,\"Key\":\"a\",\"Flags\":18446744073709551615,\"Value\":null,\"CreateIndex\":4,"
@@ -59,7 +60,7 @@ class WatchProgressTest {
     @Test
     void backsOffAndResetsTheIndexAfterFailures() throws WatchException {
         WatchProgress progress = progress(Map.of("type", "nodes"));
-        progress.answered(answer(200, "5", "[]"));
+        progress.responded(response(200, "5", "[]"));
 
         List<Duration> pauses = new ArrayList<>();
         IntStream.range(0, 8).forEach(failure -> pauses.add(((Step.Retry) progress.failed("x")).pause()));
@@ -81,7 +82,7 @@ class WatchProgressTest {
     void treatsAnApiErrorAsAFailure() throws WatchException {
         WatchProgress progress = progress(Map.of("type", "nodes", "datacenter", "dc9"));
 
-        assertThat(progress.answered(answer(500, "", "No path to datacenter")))
+        assertThat(progress.responded(response(500, "", "No path to datacenter")))
                 .isEqualTo(
                         new Step.Retry("Unexpected response code: 500 (No path to datacenter)", Duration.ofSeconds(5)));
     }
@@ -93,15 +94,15 @@ class WatchProgressTest {
         String second = "00000000-0000-0000-0000-0000000000ff";
         // The index of a list of events is made of the last one's UUID.
         String index = Long.toUnsignedString(0x1111111122223333L ^ 0x4444555555555555L);
-        progress.answered(answer(200, index, "[{\"ID\":\"" + first + "\",\"Name\":\"a\",\"Payload\":null}]"));
+        progress.responded(response(200, index, "[{\"ID\":\"" + first + "\",\"Name\":\"a\",\"Payload\":null}]"));
 
-        Step step = progress.answered(answer(
+        Step step = progress.responded(response(
                 200,
                 "255",
                 "[{\"ID\":\"" + first + "\",\"Name\":\"a\",\"Payload\":null},{\"ID\":\"" + second
                         + "\",\"Name\":\"b\",\"Payload\":\"eA==\",\"LTime\":3,\"Version\":1}]"));
 
-        assertThat(told(step))
+        assertThat(notified(step))
                 .isEqualTo("255 [{\"ID\":\"" + second + "\",\"Name\":\"b\",\"Payload\":\"eA==\",\"NodeFilter\":\"\","
                         + "\"ServiceFilter\":\"\",\"TagFilter\":\"\",\"Version\":1,\"LTime\":3}]");
     }
@@ -110,7 +111,7 @@ class WatchProgressTest {
     void encodesInstancesLikeTheGoClient() throws WatchException {
         WatchProgress progress = progress(Map.of("type", "service", "service", "web"));
 
-        Step step = progress.answered(answer(200, "9", """
+        Step step = progress.responded(response(200, "9", """
             [{"Node":{"ID":"","Node":"n","Address":"1.2.3.4","Datacenter":"dc1","TaggedAddresses":null,"Meta":null,
             "CreateIndex":1,"ModifyIndex":2},"Service":{"ID":"web","Service":"web","Tags":null,"Address":"",
             "Meta":null,"Port":80,"Weights":{"Passing":1,"Warning":1},"EnableTagOverride":false,"Proxy":{"Mode":"",
@@ -121,7 +122,7 @@ class WatchProgressTest {
             "CreateIndex":5,"ModifyIndex":6}]}]
             """));
 
-        assertThat(told(step))
+        assertThat(notified(step))
                 .isEqualTo("9 [{\"Node\":{\"ID\":\"\",\"Node\":\"n\",\"Address\":\"1.2.3.4\",\"Datacenter\":\"dc1\","
                         + "\"TaggedAddresses\":null,\"Meta\":null,\"CreateIndex\":1,\"ModifyIndex\":2},"
                         + "\"Service\":{\"ID\":\"web\",\"Service\":\"web\",\"Tags\":null,\"Meta\":null,\"Port\":80,"

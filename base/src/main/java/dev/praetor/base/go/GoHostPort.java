@@ -16,31 +16,31 @@ public record GoHostPort(String host, String port) {
     public static GoHostPort split(String address) {
         int colon = address.lastIndexOf(':');
         if (colon < 0) {
-            throw faulty(address, "missing port in address");
+            throw invalid(address, "missing port in address");
         }
         boolean bracketed = address.startsWith("[");
         String host = address.substring(0, colon);
         if (bracketed) {
             int end = address.indexOf(']');
             if (end < 0) {
-                throw faulty(address, "missing ']' in address");
+                throw invalid(address, "missing ']' in address");
             }
             if (end + 1 == address.length()) {
-                throw faulty(address, "missing port in address");
+                throw invalid(address, "missing port in address");
             }
             if (end + 1 != colon) {
                 boolean many = address.charAt(end + 1) == ':';
-                throw faulty(address, many ? "too many colons in address" : "missing port in address");
+                throw invalid(address, many ? "too many colons in address" : "missing port in address");
             }
             host = address.substring(1, end);
         } else if (host.indexOf(':') >= 0) {
-            throw faulty(address, "too many colons in address");
+            throw invalid(address, "too many colons in address");
         }
         if (address.indexOf('[', bracketed ? 1 : 0) >= 0) {
-            throw faulty(address, "unexpected '[' in address");
+            throw invalid(address, "unexpected '[' in address");
         }
         if (address.indexOf(']', bracketed ? host.length() + 2 : 0) >= 0) {
-            throw faulty(address, "unexpected ']' in address");
+            throw invalid(address, "unexpected ']' in address");
         }
         return new GoHostPort(host, address.substring(colon + 1));
     }
@@ -55,7 +55,7 @@ public record GoHostPort(String host, String port) {
         return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
     }
 
-    private static GoParseException faulty(String address, String reason) {
+    private static GoParseException invalid(String address, String reason) {
         return new GoParseException("address " + address + ": " + reason);
     }
 }

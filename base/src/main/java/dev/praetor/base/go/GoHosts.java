@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 public final class GoHosts {
 
     private static final Pattern NUMBER = Pattern.compile("0[xX][0-9a-fA-F]{0,8}|[0-9]{1,11}");
-    private static final int HIGHEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private GoHosts() {}
 
@@ -28,7 +28,7 @@ public final class GoHosts {
         if (literal != null) {
             return new InetAddress[] {literal};
         }
-        refuseNumber(host);
+        rejectNumber(host);
         try {
             if (!host.isEmpty()) {
                 return InetAddress.getAllByName(host);
@@ -50,13 +50,13 @@ public final class GoHosts {
      *
      * @throws UnknownHostException as {@link #lookup} does
      */
-    public static void refuseNumber(String host) throws UnknownHostException {
+    public static void rejectNumber(String host) throws UnknownHostException {
         if (GoAddress.parse(host) != null || !isOldAddress(host)) {
             return;
         }
-        boolean port = host.matches("[1-9][0-9]{0,4}") && Integer.parseInt(host) <= HIGHEST_PORT;
+        boolean port = host.matches("[1-9][0-9]{0,4}") && Integer.parseInt(host) <= MAX_PORT;
         throw new UnknownHostException(
-                missing(host) + (port ? " (" + host + " alone is a port: write 127.0.0.1:" + host + ")" : ""));
+                missing(host) + (port ? " (" + host + " is only a port: use 127.0.0.1:" + host + ")" : ""));
     }
 
     private static String missing(String host) {

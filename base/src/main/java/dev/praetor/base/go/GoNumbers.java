@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 public final class GoNumbers {
 
     /** More binary digits than any value in range has. */
-    private static final int MOST_DIGITS = 66;
+    private static final int MAX_DIGITS = 66;
 
     private static final Pattern DECIMAL = Pattern.compile("[+-]?(?:[0-9]+\\.?[0-9]*|\\.[0-9]+)(?:[eE][+-]?[0-9]+)?");
 
@@ -79,7 +79,7 @@ public final class GoNumbers {
                 throw invalid(function, text);
             }
             afterUnderscore = next == '_';
-            if (next != '_' && (next != '0' || !digits.isEmpty()) && digits.length() < MOST_DIGITS) {
+            if (next != '_' && (next != '0' || !digits.isEmpty()) && digits.length() < MAX_DIGITS) {
                 digits.append(next);
             }
         }

@@ -36,7 +36,7 @@ public final class SocketErrors {
 
     /** The reason alone, such as {@code connection refused}. */
     public static String reason(Throwable cause) {
-        if (isWithoutText(cause)) {
+        if (isEmptyMessage(cause)) {
             return withoutText(cause);
         }
         String text = String.valueOf(cause.getMessage());
@@ -50,7 +50,7 @@ public final class SocketErrors {
     }
 
     /** Netty appends the address even to a missing message: {@code null: /10.0.0.1:80}. */
-    private static boolean isWithoutText(Throwable cause) {
+    private static boolean isEmptyMessage(Throwable cause) {
         String text = cause.getMessage();
         return text == null || text.isEmpty() || text.startsWith("null: ");
     }

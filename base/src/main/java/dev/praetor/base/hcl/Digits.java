@@ -32,7 +32,7 @@ final class Digits {
         while (isDecimal(character)) {
             character = input.next();
         }
-        input.backUnlessEnd(character);
+        input.unreadUnlessEnd(character);
         return character;
     }
 
@@ -66,12 +66,12 @@ final class Digits {
             case 'x' -> digits(input, input.next(), 16, 2);
             case 'u' -> digits(input, input.next(), 16, 4);
             case 'U' -> digits(input, input.next(), 16, 8);
-            default -> input.fault("illegal char escape");
+            default -> input.error("illegal char escape");
         }
     }
 
-    private static void digits(Input input, int first, int base, int wanted) {
-        int missing = wanted;
+    private static void digits(Input input, int first, int base, int expected) {
+        int missing = expected;
         int character = first;
         while (missing > 0 && value(character) < base) {
             character = input.next();
@@ -81,10 +81,10 @@ final class Digits {
             missing--;
         }
         if (missing > 0) {
-            input.fault("illegal char escape");
+            input.error("illegal char escape");
         }
-        if (missing != wanted) {
-            input.backUnlessEnd(character);
+        if (missing != expected) {
+            input.unreadUnlessEnd(character);
         }
     }
 }

@@ -54,8 +54,8 @@ public final class Hcl {
     private static List<Node.Item> parseHcl(byte[] text) throws HclException {
         try {
             return new HclParser(text).parse();
-        } catch (HclException fault) {
-            throw UnquotedText.explain(fault, text);
+        } catch (HclException error) {
+            throw UnquotedText.explain(error, text);
         }
     }
 

@@ -29,9 +29,9 @@ final class HclParser {
         } catch (HclException e) {
             misplaced = e;
         }
-        Input.Fault fault = scanner.fault();
-        if (fault != null) {
-            throw HclException.at(fault.position(), fault.message());
+        Input.Fault error = scanner.error();
+        if (error != null) {
+            throw HclException.at(error.position(), error.message());
         }
         if (items == null) {
             throw misplaced == null ? new HclException("nothing read") : misplaced;
@@ -69,7 +69,7 @@ final class HclParser {
             keys.add(token);
             token = tokens.next();
             if (keys.size() > TokenReader.MAX_DEPTH) {
-                throw HclException.at(token.position(), "more than " + TokenReader.MAX_DEPTH + " keys in a row");
+                throw HclException.at(token.position(), "more than " + TokenReader.MAX_DEPTH + " consecutive keys");
             }
         }
         Node value = switch (token.kind()) {

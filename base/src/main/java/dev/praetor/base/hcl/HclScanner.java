@@ -12,8 +12,8 @@ final class HclScanner implements Scanner {
     }
 
     @Override
-    public Input.@Nullable Fault fault() {
-        return input.fault();
+    public Input.@Nullable Fault error() {
+        return input.error();
     }
 
     @Override
@@ -55,7 +55,7 @@ final class HclScanner implements Scanner {
             case '+' -> TokenKind.ADD;
             case '-' -> Digits.isDecimal(input.peek()) ? number(input.next()) : TokenKind.SUB;
             default -> {
-                input.fault("illegal char" + QuoteHint.of(first));
+                input.error("illegal char" + QuoteHint.of(first));
                 yield TokenKind.ILLEGAL;
             }
         };
@@ -77,7 +77,7 @@ final class HclScanner implements Scanner {
         while (isLetter(character) || isDigit(character) || character == '-' || character == '.') {
             character = input.next();
         }
-        input.backUnlessEnd(character);
+        input.unreadUnlessEnd(character);
         return TokenKind.IDENT;
     }
 
@@ -100,7 +100,7 @@ final class HclScanner implements Scanner {
             octal &= character != '8' && character != '9';
         }
         if (!octal && character != '.' && !Digits.isExponent(character)) {
-            input.fault("illegal octal number");
+            input.error("illegal octal number");
         }
         return afterWhole(character);
     }
@@ -113,9 +113,9 @@ final class HclScanner implements Scanner {
             empty = false;
         }
         if (empty) {
-            input.fault("illegal hexadecimal number");
+            input.error("illegal hexadecimal number");
         }
-        input.backUnlessEnd(character);
+        input.unreadUnlessEnd(character);
         return TokenKind.NUMBER;
     }
 
@@ -130,7 +130,7 @@ final class HclScanner implements Scanner {
             }
             return TokenKind.FLOAT;
         }
-        input.backUnlessEnd(character);
+        input.unreadUnlessEnd(character);
         return TokenKind.NUMBER;
     }
 
@@ -148,7 +148,7 @@ final class HclScanner implements Scanner {
         while (true) {
             int character = input.next();
             if (character == Input.END || (character == '\n' && braces == 0)) {
-                input.fault("literal not terminated");
+                input.error("literal not terminated");
                 return TokenKind.STRING;
             }
             if (character == '"' && braces == 0) {
@@ -176,7 +176,7 @@ final class HclScanner implements Scanner {
         if (input.peek() == '/') {
             return lineComment();
         }
-        input.fault("expected '/' for comment");
+        input.error("expected '/' for comment");
         return TokenKind.COMMENT;
     }
 
@@ -186,7 +186,7 @@ final class HclScanner implements Scanner {
         while (character != '\n' && character != '\r' && character != Input.END) {
             character = input.next();
         }
-        input.backUnlessEnd(character);
+        input.unreadUnlessEnd(character);
         return TokenKind.COMMENT;
     }
 
@@ -200,7 +200,7 @@ final class HclScanner implements Scanner {
                 return TokenKind.COMMENT;
             }
         }
-        input.fault("comment not terminated");
+        input.error("comment not terminated");
         return TokenKind.COMMENT;
     }
 }

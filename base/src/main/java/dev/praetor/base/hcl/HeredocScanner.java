@@ -18,7 +18,7 @@ final class HeredocScanner {
 
     TokenKind scan() {
         if (input.next() != '<') {
-            input.fault("heredoc expected second '<', didn't see it");
+            input.error("heredoc expected second '<', didn't see it");
             return TokenKind.HEREDOC;
         }
         int start = input.offset();
@@ -31,17 +31,17 @@ final class HeredocScanner {
             character = input.next();
         }
         if (character == Input.END) {
-            input.fault("heredoc not terminated");
+            input.error("heredoc not terminated");
             return TokenKind.HEREDOC;
         }
         if (character != '\n') {
-            input.fault("invalid characters in heredoc anchor");
+            input.error("invalid characters in heredoc anchor");
             return TokenKind.HEREDOC;
         }
         int length = input.offsetBefore() - start;
         String anchor = input.text(indented ? start + 1 : start, input.offsetBefore());
         if (anchor.isEmpty()) {
-            input.fault("zero-length heredoc anchor");
+            input.error("zero-length heredoc anchor");
             return TokenKind.HEREDOC;
         }
         body(anchor, length);
@@ -53,7 +53,7 @@ final class HeredocScanner {
         while (true) {
             int character = input.next();
             if (character == Input.END) {
-                input.fault("heredoc not terminated");
+                input.error("heredoc not terminated");
                 return;
             }
             if (character == '\n') {

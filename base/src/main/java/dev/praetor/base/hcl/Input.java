@@ -27,7 +27,7 @@ final class Input {
     private int previousAt;
     private int previousLine = 1;
     private int previousColumn;
-    private @Nullable Fault fault;
+    private @Nullable Fault error;
 
     Input(byte[] text) {
         this.text = text;
@@ -55,7 +55,7 @@ final class Input {
         int size = GoUtf8.characterLength(text, at, text.length);
         if (size == 0) {
             at++;
-            fault("illegal UTF-8 encoding");
+            error("illegal UTF-8 encoding");
             return REPLACEMENT;
         }
         int character = size == 1 ? text[at] : new String(text, at, size, StandardCharsets.UTF_8).codePointAt(0);
@@ -66,7 +66,7 @@ final class Input {
             column = 0;
         }
         if (character == 0) {
-            fault("unexpected null character (0x00)");
+            error("unexpected null character (0x00)");
             return END;
         }
         return character;
@@ -80,7 +80,7 @@ final class Input {
     }
 
     /** Unreads a character unless it is {@link #END}. */
-    void backUnlessEnd(int character) {
+    void unreadUnlessEnd(int character) {
         if (character != END) {
             back();
         }
@@ -114,12 +114,12 @@ final class Input {
     }
 
     /** Records an error at the last character, replacing any earlier one. */
-    void fault(String message) {
-        fault = new Fault(position(), message);
+    void error(String message) {
+        error = new Fault(position(), message);
     }
 
     @Nullable
-    Fault fault() {
-        return fault;
+    Fault error() {
+        return error;
     }
 }

@@ -28,15 +28,15 @@ final class JsonParser {
         HclException misplaced = null;
         try {
             items = braces(tokens.next()).items();
-            if (scanner.fault() == null) {
+            if (scanner.error() == null) {
                 requireEnd();
             }
         } catch (HclException e) {
             misplaced = e;
         }
-        Input.Fault fault = scanner.fault();
-        if (fault != null) {
-            throw new HclException(fault.position() + ": " + fault.message());
+        Input.Fault error = scanner.error();
+        if (error != null) {
+            throw new HclException(error.position() + ": " + error.message());
         }
         if (misplaced != null || items == null) {
             throw misplaced == null ? new HclException("nothing read") : misplaced;
@@ -51,7 +51,7 @@ final class JsonParser {
             token = tokens.next();
         }
         if (token.kind() != TokenKind.EOF) {
-            throw misplaced("a closing brace too many stands before " + token.text(), token);
+            throw misplaced("unexpected closing brace before " + token.text(), token);
         }
     }
 
@@ -90,7 +90,7 @@ final class JsonParser {
         while (token.kind() == TokenKind.STRING) {
             keys.add(token);
             if (keys.size() > TokenReader.MAX_DEPTH) {
-                throw misplaced("more than " + TokenReader.MAX_DEPTH + " keys in a row", token);
+                throw misplaced("more than " + TokenReader.MAX_DEPTH + " consecutive keys", token);
             }
             token = tokens.next();
         }
@@ -125,7 +125,7 @@ final class JsonParser {
                 case LBRACK -> inner++;
                 case COMMA -> {}
                 case RBRACK -> {
-                    requireAlone(inner);
+                    requireEndOfInput(inner);
                     return new Node.Listed(open.position(), elements);
                 }
                 default -> throw misplaced("unexpected token while parsing list: " + token.kind(), token);
@@ -134,7 +134,7 @@ final class JsonParser {
     }
 
     /** Reads the closing brackets of the lists that enclose a finished one. */
-    private void requireAlone(int lists) throws HclException {
+    private void requireEndOfInput(int lists) throws HclException {
         for (int open = lists; open > 0; open--) {
             Token token = tokens.next();
             if (token.kind() != TokenKind.RBRACK) {

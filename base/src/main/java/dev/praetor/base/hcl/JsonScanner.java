@@ -12,8 +12,8 @@ final class JsonScanner implements Scanner {
     }
 
     @Override
-    public Input.@Nullable Fault fault() {
-        return input.fault();
+    public Input.@Nullable Fault error() {
+        return input.error();
     }
 
     @Override
@@ -46,7 +46,7 @@ final class JsonScanner implements Scanner {
             case ':' -> TokenKind.COLON;
             case '-' -> negative();
             default -> {
-                input.fault("illegal char: " + Character.toString(first) + QuoteHint.of(first));
+                input.error("illegal char: " + Character.toString(first) + QuoteHint.of(first));
                 yield TokenKind.ILLEGAL;
             }
         };
@@ -57,12 +57,12 @@ final class JsonScanner implements Scanner {
         while (HclScanner.isLetter(character) || HclScanner.isDigit(character) || character == '-') {
             character = input.next();
         }
-        input.backUnlessEnd(character);
+        input.unreadUnlessEnd(character);
         return switch (input.text(start, input.offset())) {
             case "true", "false" -> TokenKind.BOOL;
             case "null" -> TokenKind.NULL;
             default -> {
-                input.fault("illegal char");
+                input.error("illegal char");
                 yield TokenKind.ILLEGAL;
             }
         };
@@ -72,7 +72,7 @@ final class JsonScanner implements Scanner {
         if (Digits.isDecimal(input.peek())) {
             return number(input.next());
         }
-        input.fault("illegal char");
+        input.error("illegal char");
         return TokenKind.ILLEGAL;
     }
 
@@ -90,9 +90,9 @@ final class JsonScanner implements Scanner {
             }
             return TokenKind.FLOAT;
         }
-        input.backUnlessEnd(character);
+        input.unreadUnlessEnd(character);
         if (first == '0' && !input.position().equals(start)) {
-            input.fault("numbers cannot start with 0");
+            input.error("numbers cannot start with 0");
         }
         return TokenKind.NUMBER;
     }
@@ -109,7 +109,7 @@ final class JsonScanner implements Scanner {
         while (true) {
             int character = input.next();
             if (character == Input.END || character == '\n') {
-                input.fault("literal not terminated");
+                input.error("literal not terminated");
                 return TokenKind.STRING;
             }
             if (character == '"') {

@@ -8,7 +8,7 @@ final class TokenReader {
 
     private final Scanner scanner;
     private Token current = new Token(TokenKind.ILLEGAL, Position.NOWHERE, "");
-    private boolean isBack;
+    private boolean isPushedBack;
     private int depth;
 
     TokenReader(Scanner scanner) {
@@ -16,8 +16,8 @@ final class TokenReader {
     }
 
     Token next() {
-        if (isBack) {
-            isBack = false;
+        if (isPushedBack) {
+            isPushedBack = false;
             return current;
         }
         current = scanner.next();
@@ -33,7 +33,7 @@ final class TokenReader {
     }
 
     void back() {
-        isBack = true;
+        isPushedBack = true;
     }
 
     /** Goes one level deeper at the current token. */

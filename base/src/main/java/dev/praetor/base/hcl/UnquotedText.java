@@ -28,12 +28,13 @@ final class UnquotedText {
     private UnquotedText() {}
 
     /** Adds advice to use quotes if the error's line has an unquoted string. */
-    static HclException explain(HclException fault, byte[] text) {
-        Matcher assignment = ASSIGNMENT.matcher(line(text, fault.line()));
+    static HclException explain(HclException error, byte[] text) {
+        Matcher assignment = ASSIGNMENT.matcher(line(text, error.line()));
         if (!assignment.matches()) {
-            return fault;
+            return error;
         }
-        return fault.with("; text needs double quotes: \"" + assignment.group(1).replace("'", "") + "\"");
+        return error.with(
+                "; strings need double quotes: \"" + assignment.group(1).replace("'", "") + "\"");
     }
 
     private static String line(byte[] text, int number) {

@@ -1,6 +1,6 @@
 package dev.praetor.base.json;
 
-import dev.praetor.base.text.Place;
+import dev.praetor.base.text.TextPosition;
 import org.jspecify.annotations.Nullable;
 
 /** Invalid JSON. The message is that of Go's {@code encoding/json}. */
@@ -8,13 +8,13 @@ public final class JsonSyntaxException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    private final transient @Nullable Place place;
+    private final transient @Nullable TextPosition place;
 
     public JsonSyntaxException(String message) {
         this(message, null);
     }
 
-    JsonSyntaxException(String message, @Nullable Place place) {
+    JsonSyntaxException(String message, @Nullable TextPosition place) {
         super(message, null, false, false);
         this.place = place;
     }

@@ -1,7 +1,7 @@
 package dev.praetor.base.json;
 
-import dev.praetor.base.text.Place;
 import dev.praetor.base.text.RepeatedKey;
+import dev.praetor.base.text.TextPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -62,7 +62,7 @@ public final class JsonTree {
 
     private JsonSyntaxException unexpected(String where) {
         if (at >= text.length) {
-            return new JsonSyntaxException("unexpected end of JSON input", Place.of(text, text.length));
+            return new JsonSyntaxException("unexpected end of JSON input", TextPosition.of(text, text.length));
         }
         int c = text[at] & 0xff;
         String shown = switch (c) {
@@ -73,7 +73,7 @@ public final class JsonTree {
             case '\t' -> "'\\t'";
             default -> c < 0x20 || c == 0x7f || (c >= 0x80 && c < 0xa0) ? escaped(c) : "'" + (char) c + "'";
         };
-        return new JsonSyntaxException("invalid character " + shown + " " + where, Place.of(text, at));
+        return new JsonSyntaxException("invalid character " + shown + " " + where, TextPosition.of(text, at));
     }
 
     private static String escaped(int c) {
@@ -104,7 +104,7 @@ public final class JsonTree {
     private Object nested(boolean object) {
         depth++;
         if (depth > MAX_DEPTH) {
-            throw new JsonSyntaxException("exceeded max depth", Place.of(text, at));
+            throw new JsonSyntaxException("exceeded max depth", TextPosition.of(text, at));
         }
         at++;
         Object result = object ? object() : array();
@@ -117,7 +117,8 @@ public final class JsonTree {
         path.add(key);
         Object value = value("looking for beginning of value");
         if (repeated != null && repeated.size() < RepeatedKey.MAX_REPORTED && fields.containsKey(key)) {
-            repeated.add(new RepeatedKey(path, Place.of(text, start).line(), Objects.equals(fields.get(key), value)));
+            repeated.add(
+                    new RepeatedKey(path, TextPosition.of(text, start).line(), Objects.equals(fields.get(key), value)));
         }
         path.removeLast();
         fields.put(key, value);

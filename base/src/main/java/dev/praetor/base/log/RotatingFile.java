@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RotatingFile implements LogSink, AutoCloseable {
 
-    private static final long LOOK_NANOS = 1_000_000_000;
+    private static final long CHECK_INTERVAL_NANOS = 1_000_000_000;
     private static final Set<OpenOption> APPEND =
             Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
 
@@ -42,7 +42,7 @@ public final class RotatingFile implements LogSink, AutoCloseable {
 
     private long bytes;
     private long openedNanos;
-    private long lookedNanos;
+    private long checkedNanos;
 
     private RotatingFile(Path file, long maximumBytes, Duration maximumAge, int maximumFiles, LongSupplier nanoTime) {
         this.file = file;
@@ -94,7 +94,7 @@ public final class RotatingFile implements LogSink, AutoCloseable {
         key = keyOfPath();
         bytes = Files.size(file);
         openedNanos = nanoTime.getAsLong();
-        lookedNanos = openedNanos;
+        checkedNanos = openedNanos;
     }
 
     private @Nullable Object keyOfPath() throws IOException {
@@ -104,10 +104,10 @@ public final class RotatingFile implements LogSink, AutoCloseable {
     /** Checks once a second whether the path still refers to the open file, and reopens it if not. */
     private void follow() {
         long now = nanoTime.getAsLong();
-        if (now - lookedNanos < LOOK_NANOS) {
+        if (now - checkedNanos < CHECK_INTERVAL_NANOS) {
             return;
         }
-        lookedNanos = now;
+        checkedNanos = now;
         try {
             if (out == null || isMoved()) {
                 reopen();

@@ -120,7 +120,7 @@ public final class StreamSink implements LogSink, AutoCloseable {
             return null;
         }
         if (dropped > 0) {
-            byte[] note = ("(" + dropped + " log lines dropped: the reader of the log does not keep up)\n")
+            byte[] note = ("(" + dropped + " log lines dropped: the log reader is too slow)\n")
                     .getBytes(StandardCharsets.US_ASCII);
             dropped = 0;
             byte[] larger = new byte[length + note.length];

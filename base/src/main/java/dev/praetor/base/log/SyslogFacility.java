@@ -38,9 +38,9 @@ public enum SyslogFacility {
 
     /** Parses a case-insensitive facility name, or returns {@code null} if it is unknown. */
     public static @Nullable SyslogFacility parse(String name) {
-        String wanted = name.toUpperCase(Locale.ROOT);
+        String expected = name.toUpperCase(Locale.ROOT);
         for (SyslogFacility each : values()) {
-            if (each.name().equals(wanted)) {
+            if (each.name().equals(expected)) {
                 return each;
             }
         }

@@ -16,7 +16,7 @@ import org.slf4j.event.Level;
 public record SyslogHeader(SyslogFacility facility, String tag, long processId) {
 
     /** Syslog daemons truncate longer messages, and the kernel rejects datagrams of a few hundred kilobytes. */
-    static final int LONGEST_LINE = 32 * 1024;
+    static final int MAX_LINE_LENGTH = 32 * 1024;
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("MMM ppd HH:mm:ss", Locale.ENGLISH);
 
@@ -24,7 +24,7 @@ public record SyslogHeader(SyslogFacility facility, String tag, long processId) 
         byte[] header = ("<" + (facility.number() * 8 + severity(level)) + ">" + TIME.format(time) + " " + tag + "["
                         + processId + "]: ")
                 .getBytes(StandardCharsets.UTF_8);
-        int length = Math.min(line.length, LONGEST_LINE);
+        int length = Math.min(line.length, MAX_LINE_LENGTH);
         byte[] message = Arrays.copyOf(header, header.length + length);
         System.arraycopy(line, 0, message, header.length, length);
         return message;

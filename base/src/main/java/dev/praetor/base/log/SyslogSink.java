@@ -22,13 +22,13 @@ public final class SyslogSink implements LogSink, AutoCloseable {
     /** The usual syslog sockets, in the order they are tried. */
     public static final List<String> SOCKETS = List.of("/dev/log", "/var/run/syslog", "/var/run/log");
 
-    private static final int MOST_WAITING = 8192;
+    private static final int MAX_WAITING = 8192;
     private static final long PAUSE_MILLIS = 1_000;
     private static final long FLUSH_MILLIS = 1_000;
 
     private final List<String> sockets;
     private final SyslogHeader header;
-    private final BlockingQueue<byte[]> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
+    private final BlockingQueue<byte[]> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
     private final AtomicLong dropped = new AtomicLong();
     private final AtomicLong unsent = new AtomicLong();
     private final Thread sender;
@@ -82,8 +82,7 @@ public final class SyslogSink implements LogSink, AutoCloseable {
     }
 
     private byte[] note(long missing) {
-        byte[] text =
-                ("(" + missing + " log lines dropped: syslog did not keep up)\n").getBytes(StandardCharsets.UTF_8);
+        byte[] text = ("(" + missing + " log lines dropped: syslog is too slow)\n").getBytes(StandardCharsets.UTF_8);
         return header.message(Level.WARN, text, ZonedDateTime.now(ZoneId.systemDefault()));
     }
 

@@ -4,26 +4,26 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The identity of a metric. Names and labels may come from users, so each string is truncated to {@value #LONGEST}
- * characters and at most {@value #MOST_LABELS} labels are kept.
+ * The identity of a metric. Names and labels may come from users, so each string is truncated to {@value #MAX_LENGTH}
+ * characters and at most {@value #MAX_LABELS} labels are kept.
  *
  * @param name without the prefix and host
  */
 record Id(Kind kind, String name, List<Label> labels) {
 
     /** Longer than any name of a service, tag or event that DNS or a dashboard could show. */
-    static final int LONGEST = 256;
+    static final int MAX_LENGTH = 256;
 
-    static final int MOST_LABELS = 16;
+    static final int MAX_LABELS = 16;
 
     Id {
         labels = List.copyOf(labels);
     }
 
     static Id of(Kind kind, String name, Label... labels) {
-        Label[] some = labels.length > MOST_LABELS ? Arrays.copyOf(labels, MOST_LABELS) : labels;
+        Label[] some = labels.length > MAX_LABELS ? Arrays.copyOf(labels, MAX_LABELS) : labels;
         for (int i = 0; i < some.length; i++) {
-            if (some[i].value().length() > LONGEST) {
+            if (some[i].value().length() > MAX_LENGTH) {
                 some = some.clone();
                 some[i] = new Label(some[i].name(), cut(some[i].value()));
             }
@@ -32,9 +32,9 @@ record Id(Kind kind, String name, List<Label> labels) {
     }
 
     private static String cut(String text) {
-        if (text.length() <= LONGEST) {
+        if (text.length() <= MAX_LENGTH) {
             return text;
         }
-        return text.substring(0, Character.isHighSurrogate(text.charAt(LONGEST - 1)) ? LONGEST - 1 : LONGEST);
+        return text.substring(0, Character.isHighSurrogate(text.charAt(MAX_LENGTH - 1)) ? MAX_LENGTH - 1 : MAX_LENGTH);
     }
 }

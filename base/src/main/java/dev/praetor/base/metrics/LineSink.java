@@ -88,19 +88,19 @@ public final class LineSink implements MetricSink {
 
     private void run() {
         ByteArrayOutputStream packet = new ByteArrayOutputStream(MAX_PACKET);
-        long begun = System.nanoTime();
+        long started = System.nanoTime();
         try {
             while (!closed) {
                 String line = waiting.poll(FLUSH_MILLIS, TimeUnit.MILLISECONDS);
                 byte[] bytes = line == null ? new byte[0] : line.getBytes(StandardCharsets.UTF_8);
-                boolean due = System.nanoTime() - begun > FLUSH_MILLIS * 1_000_000
+                boolean due = System.nanoTime() - started > FLUSH_MILLIS * 1_000_000
                         || packet.size() + bytes.length > MAX_PACKET;
                 if (packet.size() > 0 && due) {
                     send(packet.toByteArray());
                     packet.reset();
                 }
                 if (packet.size() == 0) {
-                    begun = System.nanoTime();
+                    started = System.nanoTime();
                 }
                 packet.writeBytes(bytes);
             }
@@ -118,7 +118,7 @@ public final class LineSink implements MetricSink {
                 log.atWarn()
                         .addKeyValue("address", address)
                         .addKeyValue("error", String.valueOf(e.getMessage()))
-                        .log("metrics cannot be sent");
+                        .log("failed to send metrics");
             }
             failing = true;
             Thread.sleep(PAUSE_MILLIS);

@@ -36,7 +36,7 @@ public final class Metrics implements AutoCloseable {
     private volatile MetricNames names;
     private volatile long startMillis;
     private volatile boolean hasComplete;
-    private volatile boolean asked;
+    private volatile boolean requested;
     private volatile Timers.@Nullable Timeout next;
 
     /** Creates a registry without Prometheus output or sinks. */
@@ -57,7 +57,7 @@ public final class Metrics implements AutoCloseable {
         this.timers = timers;
         this.retentionMillis = prometheusRetention.toMillis();
         this.sinks = sinks.isEmpty() ? null : new Sinks(sinks, names);
-        this.named = new NamedMetrics(this::make, this.sinks, retentionMillis);
+        this.named = new NamedMetrics(this::create, this.sinks, retentionMillis);
         this.startMillis = intervalStart();
         schedule();
     }
@@ -100,7 +100,7 @@ public final class Metrics implements AutoCloseable {
 
     /** Whether the metrics have ever been read or are exported. Until then, collectors may skip expensive setup. */
     public boolean isWatched() {
-        return asked || retentionMillis > 0 || sinks != null;
+        return requested || retentionMillis > 0 || sinks != null;
     }
 
     private void collect() {
@@ -135,15 +135,15 @@ public final class Metrics implements AutoCloseable {
 
     /** Returns a counter. The name excludes the prefix. */
     public Sample counter(String name, Label... labels) {
-        return counters.computeIfAbsent(Id.of(Kind.COUNTER, name, labels), this::make);
+        return counters.computeIfAbsent(Id.of(Kind.COUNTER, name, labels), this::create);
     }
 
     /** Returns a distribution. The name excludes the prefix, and times are in milliseconds. */
     public Sample sample(String name, Label... labels) {
-        return samples.computeIfAbsent(Id.of(Kind.SAMPLE, name, labels), this::make);
+        return samples.computeIfAbsent(Id.of(Kind.SAMPLE, name, labels), this::create);
     }
 
-    private Sample make(Id id) {
+    private Sample create(Id id) {
         return new Sample(id, id.kind() == Kind.SAMPLE && retentionMillis > 0 ? new RecentValues() : null, sinks);
     }
 
@@ -177,7 +177,7 @@ public final class Metrics implements AutoCloseable {
     }
 
     private void show(IntervalFormat form) {
-        asked = true;
+        requested = true;
         boolean complete = hasComplete;
         if (!complete) {
             collect();

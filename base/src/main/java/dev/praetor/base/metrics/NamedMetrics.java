@@ -15,43 +15,43 @@ import org.jspecify.annotations.Nullable;
 public final class NamedMetrics {
 
     /** The maximum number of counters. */
-    static final int MOST_COUNTERS = 10_000;
+    static final int MAX_COUNTERS = 10_000;
 
     /** The maximum number of distributions. Each retains its recent values if Prometheus is enabled. */
-    static final int MOST_SAMPLES = 1_000;
+    static final int MAX_SAMPLES = 1_000;
 
-    private static final long LEAST_KEPT_MILLIS = 60_000;
+    private static final long MIN_RETENTION_MILLIS = 60_000;
 
     private final ConcurrentMap<Id, Sample> counters = new ConcurrentHashMap<>();
     private final ConcurrentMap<Id, Sample> samples = new ConcurrentHashMap<>();
-    private final Function<Id, Sample> maker;
+    private final Function<Id, Sample> factory;
     private final @Nullable Sinks sinks;
     private final long keptMillis;
 
     /**
-     * @param maker creates a metric
+     * @param factory creates a metric
      * @param retentionMillis how long Prometheus output keeps an idle metric
      */
-    NamedMetrics(Function<Id, Sample> maker, @Nullable Sinks sinks, long retentionMillis) {
-        this.maker = maker;
+    NamedMetrics(Function<Id, Sample> factory, @Nullable Sinks sinks, long retentionMillis) {
+        this.factory = factory;
         this.sinks = sinks;
-        this.keptMillis = Math.max(LEAST_KEPT_MILLIS, retentionMillis);
+        this.keptMillis = Math.max(MIN_RETENTION_MILLIS, retentionMillis);
     }
 
     /** Increments a counter. The name excludes the prefix. */
     public void increment(String name, Label... labels) {
-        add(counters, MOST_COUNTERS, Id.of(Kind.COUNTER, name, labels), 1);
+        add(counters, MAX_COUNTERS, Id.of(Kind.COUNTER, name, labels), 1);
     }
 
     /** Adds a value to a distribution. The name excludes the prefix, and times are in milliseconds. */
     public void add(double value, String name, Label... labels) {
-        add(samples, MOST_SAMPLES, Id.of(Kind.SAMPLE, name, labels), value);
+        add(samples, MAX_SAMPLES, Id.of(Kind.SAMPLE, name, labels), value);
     }
 
-    private void add(ConcurrentMap<Id, Sample> all, int most, Id id, double value) {
+    private void add(ConcurrentMap<Id, Sample> all, int max, Id id, double value) {
         Sample known = all.get(id);
-        if (known == null && all.size() < most) {
-            known = all.computeIfAbsent(id, maker);
+        if (known == null && all.size() < max) {
+            known = all.computeIfAbsent(id, factory);
         }
         if (known != null) {
             known.add(value);
@@ -64,12 +64,12 @@ public final class NamedMetrics {
      * Ends the current interval and removes idle metrics. This and the methods below are called under the metrics lock.
      */
     void rotate(long nowMillis) {
-        rotate(counters, MOST_COUNTERS, nowMillis);
-        rotate(samples, MOST_SAMPLES, nowMillis);
+        rotate(counters, MAX_COUNTERS, nowMillis);
+        rotate(samples, MAX_SAMPLES, nowMillis);
     }
 
-    private void rotate(ConcurrentMap<Id, Sample> all, int most, long nowMillis) {
-        long kept = all.size() >= most ? 0 : keptMillis;
+    private void rotate(ConcurrentMap<Id, Sample> all, int max, long nowMillis) {
+        long kept = all.size() >= max ? 0 : keptMillis;
         all.values().removeIf(each -> {
             each.rotate(nowMillis);
             return each.isUnused(nowMillis, kept);

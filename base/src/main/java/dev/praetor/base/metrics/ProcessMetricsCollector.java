@@ -27,32 +27,32 @@ final class ProcessMetricsCollector {
         memory(out);
         collections(out);
         int threads = ManagementFactory.getThreadMXBean().getThreadCount();
-        figure(out, "gauge", "go_goroutines", "Platform threads that exist.", threads);
-        figure(out, "gauge", "go_threads", "Platform threads that exist.", threads);
+        addMetric(out, "gauge", "go_goroutines", "Number of platform threads.", threads);
+        addMetric(out, "gauge", "go_threads", "Number of platform threads.", threads);
         String version = Runtime.version().toString();
-        out.take("gauge", "go_info", "The runtime's version.", "go_info{version=\"java" + version + "\"} 1\n");
+        out.take("gauge", "go_info", "Version of the Java runtime.", "go_info{version=\"java" + version + "\"} 1\n");
         process(out);
     }
 
     private static void memory(Consumer out) {
         MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
         MemoryUsage other = ManagementFactory.getMemoryMXBean().getNonHeapMemoryUsage();
-        figure(out, "gauge", "go_memstats_alloc_bytes", "Bytes of the heap in use.", heap.getUsed());
-        figure(out, "gauge", "go_memstats_heap_alloc_bytes", "Bytes of the heap in use.", heap.getUsed());
-        figure(out, "gauge", "go_memstats_heap_inuse_bytes", "Bytes of the heap in use.", heap.getUsed());
-        figure(
+        addMetric(out, "gauge", "go_memstats_alloc_bytes", "Used heap, in bytes.", heap.getUsed());
+        addMetric(out, "gauge", "go_memstats_heap_alloc_bytes", "Used heap, in bytes.", heap.getUsed());
+        addMetric(out, "gauge", "go_memstats_heap_inuse_bytes", "Used heap, in bytes.", heap.getUsed());
+        addMetric(
                 out,
                 "gauge",
                 "go_memstats_heap_idle_bytes",
-                "Bytes of the heap that are free.",
+                "Free heap, in bytes.",
                 heap.getCommitted() - heap.getUsed());
-        figure(out, "gauge", "go_memstats_heap_sys_bytes", "Bytes of the heap.", heap.getCommitted());
-        figure(out, "gauge", "go_memstats_next_gc_bytes", "What the heap may grow to.", heap.getMax());
-        figure(
+        addMetric(out, "gauge", "go_memstats_heap_sys_bytes", "Committed heap, in bytes.", heap.getCommitted());
+        addMetric(out, "gauge", "go_memstats_next_gc_bytes", "Maximum heap size, in bytes.", heap.getMax());
+        addMetric(
                 out,
                 "gauge",
                 "go_memstats_sys_bytes",
-                "Bytes of the heap, of classes and of code.",
+                "Memory for the heap, classes and compiled code, in bytes.",
                 heap.getCommitted() + other.getCommitted());
     }
 
@@ -66,51 +66,61 @@ final class ProcessMetricsCollector {
         out.take(
                 "summary",
                 "go_gc_duration_seconds",
-                "Pauses of the garbage collector.",
+                "Garbage collection pause time, in seconds.",
                 "go_gc_duration_seconds_sum " + GoFloat.general(millis / 1e3) + "\ngo_gc_duration_seconds_count "
                         + count + "\n");
     }
 
     private static void process(Consumer out) {
-        figure(
+        addMetric(
                 out,
                 "gauge",
                 "process_start_time_seconds",
-                "When the process began, in seconds since 1970.",
+                "Process start time, in seconds since the Unix epoch.",
                 ManagementFactory.getRuntimeMXBean().getStartTime() / 1e3);
         if (ManagementFactory.getOperatingSystemMXBean()
                 instanceof com.sun.management.UnixOperatingSystemMXBean system) {
-            figure(
+            addMetric(
                     out,
                     "counter",
                     "process_cpu_seconds_total",
-                    "Processor time of the process in seconds.",
+                    "Total CPU time, in seconds.",
                     system.getProcessCpuTime() / NANOS);
-            figure(out, "gauge", "process_max_fds", "File descriptors allowed.", system.getMaxFileDescriptorCount());
-            figure(out, "gauge", "process_open_fds", "File descriptors in use.", system.getOpenFileDescriptorCount());
+            addMetric(
+                    out,
+                    "gauge",
+                    "process_max_fds",
+                    "Maximum number of open file descriptors.",
+                    system.getMaxFileDescriptorCount());
+            addMetric(
+                    out,
+                    "gauge",
+                    "process_open_fds",
+                    "Number of open file descriptors.",
+                    system.getOpenFileDescriptorCount());
         }
         try {
             // Pages: size, resident, …
             String[] pages = Files.readString(Path.of("/proc/self/statm")).split(" ", -1);
             long page = 4096;
-            figure(
+            addMetric(
                     out,
                     "gauge",
                     "process_resident_memory_bytes",
-                    "Memory of the process.",
+                    "Resident memory size, in bytes.",
                     Long.parseLong(pages[1]) * page);
-            figure(
+            addMetric(
                     out,
                     "gauge",
                     "process_virtual_memory_bytes",
-                    "Address space of the process.",
+                    "Virtual memory size, in bytes.",
                     Long.parseLong(pages[0]) * page);
         } catch (IOException | NumberFormatException elsewhere) {
             // Available only on Linux.
         }
     }
 
-    private static void figure(Consumer out, String type, String name, String help, Number value) {
+    private static void addMetric(Consumer out, String type, String name, String help, Number value) {
         out.take(type, name, help, name + " " + GoFloat.general(value.doubleValue()) + "\n");
     }
 }

@@ -48,7 +48,7 @@ final class Launcher {
     /**
      * @throws IOException with Go's message if the program does not exist, which {@code setsid} could not report
      */
-    static void requireProgram(String program, Map<String, String> environment) throws IOException {
+    static void requireExecutable(String program, Map<String, String> environment) throws IOException {
         if (!exists(program, environment.getOrDefault("PATH", "/usr/bin:/bin"))) {
             throw new IOException(GoExec.startFailure(program));
         }
@@ -56,17 +56,17 @@ final class Launcher {
 
     private static boolean exists(String program, String path) {
         if (program.indexOf('/') >= 0) {
-            return isProgram(Path.of(program));
+            return isExecutable(Path.of(program));
         }
-        for (String folder : path.split(":", -1)) {
-            if (isProgram(Path.of(folder, program))) {
+        for (String directory : path.split(":", -1)) {
+            if (isExecutable(Path.of(directory, program))) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean isProgram(Path file) {
+    private static boolean isExecutable(Path file) {
         return Files.isRegularFile(file) && Files.isExecutable(file);
     }
 }

@@ -33,19 +33,19 @@ final class NativePipe implements Pipe.Source, Pipe.Sink {
     }
 
     /** A pipe that a program writes into. */
-    static NativePipe fromProgram() throws IOException {
+    static NativePipe fromChild() throws IOException {
         FileDescriptor[] ends = FileDescriptor.pipe();
         return new NativePipe(ends[0], ends[1]);
     }
 
     /** A pipe that a program reads from. */
-    static NativePipe toProgram() throws IOException {
+    static NativePipe toChild() throws IOException {
         FileDescriptor[] ends = FileDescriptor.pipe();
         return new NativePipe(ends[1], ends[0]);
     }
 
     /** Returns the child's end, for redirection at startup. */
-    File programsEnd() {
+    File childEnd() {
         return new File(DESCRIPTORS, Integer.toString(programs.intValue()));
     }
 
@@ -53,7 +53,7 @@ final class NativePipe implements Pipe.Source, Pipe.Sink {
      * Call this after the child has started or failed to start. Until then, this process cannot see the end of the
      * stream.
      */
-    void closeProgramsEnd() throws IOException {
+    void closeChildEnd() throws IOException {
         programs.close();
     }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 final class SignalSender {
 
     /** {@code kill} takes milliseconds; this bounds the wait on a stalled machine. */
-    private static final int PATIENCE_SECONDS = 5;
+    private static final int TIMEOUT_SECONDS = 5;
 
     private static final String EACH = "kill -s \"$0\" -- \"$@\"";
 
@@ -44,7 +44,7 @@ final class SignalSender {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            kill.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            kill.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (IOException ignored) {
             // without a shell, rely on what the JDK can do
         } catch (InterruptedException hurry) {

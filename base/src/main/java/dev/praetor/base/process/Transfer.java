@@ -20,11 +20,11 @@ sealed interface Transfer {
         private static final int PIECE = 8 * 1024;
 
         private final Pipe.Source pipe;
-        private final ProgramStreams.Printed receiver;
+        private final ProcessStreams.Printed receiver;
         private final byte[] piece = new byte[PIECE];
         private boolean over;
 
-        Output(Pipe.Source pipe, ProgramStreams.Printed receiver) {
+        Output(Pipe.Source pipe, ProcessStreams.Printed receiver) {
             this.pipe = pipe;
             this.receiver = receiver;
         }

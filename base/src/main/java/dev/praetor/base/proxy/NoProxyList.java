@@ -59,12 +59,12 @@ final class NoProxyList {
         if (name.isEmpty()) {
             return null;
         }
-        InetAddress wanted = GoAddress.parse(name);
-        return wanted == null ? named(name, wantedPort) : addressed(wanted, wantedPort);
+        InetAddress expected = GoAddress.parse(name);
+        return expected == null ? named(name, wantedPort) : addressed(expected, wantedPort);
     }
 
-    private static Entry addressed(InetAddress wanted, String wantedPort) {
-        return (host, port, address) -> wanted.equals(address) && fits(wantedPort, port);
+    private static Entry addressed(InetAddress expected, String wantedPort) {
+        return (host, port, address) -> expected.equals(address) && fits(wantedPort, port);
     }
 
     private static Entry named(String name, String wantedPort) {

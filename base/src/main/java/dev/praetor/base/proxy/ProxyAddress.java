@@ -24,7 +24,7 @@ public record ProxyAddress(String scheme, String host, int port, String credenti
                     + "(?::([0-9]{1,5}))?" // port
                     + "(?:[/?#].*)?");
 
-    private static final int HIGHEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     /** Parses a proxy address, or returns {@code null} if it is invalid. The default scheme is {@code http}. */
     static @Nullable ProxyAddress parse(String text) {
@@ -35,7 +35,7 @@ public record ProxyAddress(String scheme, String host, int port, String credenti
         String scheme = matcher.group(1) == null ? "http" : matcher.group(1).toLowerCase(Locale.ROOT);
         int usualPort = usualPort(scheme);
         int port = matcher.group(5) == null ? usualPort : Integer.parseInt(matcher.group(5));
-        if (usualPort == 0 || port > HIGHEST_PORT) {
+        if (usualPort == 0 || port > MAX_PORT) {
             return null;
         }
         String host = matcher.group(3) == null ? matcher.group(4) : matcher.group(3);

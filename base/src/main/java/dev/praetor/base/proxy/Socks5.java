@@ -20,9 +20,9 @@ final class Socks5 {
     private static final int IPV4 = 1;
     private static final int NAME = 3;
     private static final int IPV6 = 4;
-    private static final int LONGEST_TEXT = 255;
+    private static final int MAX_TEXT_LENGTH = 255;
 
-    private static final String[] REFUSALS = {
+    private static final String[] REPLY_ERRORS = {
         "",
         "general SOCKS server failure",
         "connection not allowed by ruleset",
@@ -50,17 +50,17 @@ final class Socks5 {
         request.write(port);
         out.write(request.toByteArray());
         out.flush();
-        byte[] answer = answer(in, 4);
-        int code = answer[1] & 0xff;
+        byte[] response = response(in, 4);
+        int code = response[1] & 0xff;
         if (code != 0) {
-            throw refused(ends, code < REFUSALS.length ? REFUSALS[code] : "unknown code: " + code);
+            throw refused(ends, code < REPLY_ERRORS.length ? REPLY_ERRORS[code] : "unknown code: " + code);
         }
-        int addressLength = switch (answer[3]) {
+        int addressLength = switch (response[3]) {
             case IPV4 -> 4;
             case IPV6 -> 16;
-            default -> answer(in, 1)[0] & 0xff;
+            default -> response(in, 1)[0] & 0xff;
         };
-        answer(in, addressLength + 2);
+        response(in, addressLength + 2);
     }
 
     /** Negotiates the authentication method and sends the credentials if required. */
@@ -71,7 +71,7 @@ final class Socks5 {
                         ? new byte[] {VERSION, 2, WITHOUT_PASSWORD, WITH_PASSWORD}
                         : new byte[] {VERSION, 1, WITHOUT_PASSWORD});
         out.flush();
-        int method = answer(in, 2)[1];
+        int method = response(in, 2)[1];
         if (method == WITH_PASSWORD && named) {
             logIn(proxy, ends, in, out);
         } else if (method != WITHOUT_PASSWORD) {
@@ -87,26 +87,26 @@ final class Socks5 {
         write(request, proxy.credentials().substring(colon + 1));
         out.write(request.toByteArray());
         out.flush();
-        if (answer(in, 2)[1] != 0) {
+        if (response(in, 2)[1] != 0) {
             throw refused(ends, "username/password authentication failed");
         }
     }
 
     private static void write(ByteArrayOutputStream out, String text) throws ProxyException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        if (bytes.length > LONGEST_TEXT) {
-            throw new ProxyException("longer than " + LONGEST_TEXT + " bytes, which SOCKS cannot send: " + text);
+        if (bytes.length > MAX_TEXT_LENGTH) {
+            throw new ProxyException("longer than " + MAX_TEXT_LENGTH + " bytes, which SOCKS cannot send: " + text);
         }
         out.write(bytes.length);
         out.writeBytes(bytes);
     }
 
-    private static byte[] answer(InputStream in, int length) throws IOException {
-        byte[] answer = in.readNBytes(length);
-        if (answer.length < length) {
+    private static byte[] response(InputStream in, int length) throws IOException {
+        byte[] response = in.readNBytes(length);
+        if (response.length < length) {
             throw new EOFException("unexpected EOF");
         }
-        return answer;
+        return response;
     }
 
     private static ProxyException refused(String ends, String reason) {

@@ -24,12 +24,12 @@ record Subnet(InetAddress address, int bits) {
 
     boolean contains(InetAddress other) {
         byte[] own = address.getAddress();
-        byte[] asked = other.getAddress();
-        if (own.length != asked.length) {
+        byte[] requested = other.getAddress();
+        if (own.length != requested.length) {
             return false;
         }
         for (int bit = 0; bit < bits; bit++) {
-            if (((own[bit / 8] ^ asked[bit / 8]) >> 7 - bit % 8 & 1) != 0) {
+            if (((own[bit / 8] ^ requested[bit / 8]) >> 7 - bit % 8 & 1) != 0) {
                 return false;
             }
         }

@@ -58,7 +58,7 @@ public final class PendingReply<T> implements Reply<T> {
             known = outcome;
             if (known == null) {
                 if (consumer != null) {
-                    throw new IllegalStateException("a reply has one consumer");
+                    throw new IllegalStateException("a reply can have only one consumer");
                 }
                 consumer = next;
             }

@@ -39,7 +39,7 @@ public final class DatagramSocketFile implements AutoCloseable {
      */
     public static DatagramSocketFile connect(String path) throws IOException, InterruptedException {
         if (!Epoll.isAvailable()) {
-            throw new IOException("no sockets of this kind on this platform");
+            throw new IOException("this platform does not support Unix datagram sockets");
         }
         EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
                 1, new DefaultThreadFactory("datagrams", true), EpollIoHandler.newFactory());

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class DueHeap {
 
-    private static final int SMALLEST = 64;
+    private static final int MIN_CAPACITY = 64;
 
-    private long[] dues = new long[SMALLEST];
-    private @Nullable WaitingTask[] tasks = new WaitingTask[SMALLEST];
+    private long[] deadlines = new long[MIN_CAPACITY];
+    private @Nullable WaitingTask[] tasks = new WaitingTask[MIN_CAPACITY];
     private int size;
 
     int size() {
@@ -21,7 +21,7 @@ final class DueHeap {
 
     /** Returns the earliest due time, or {@link Long#MAX_VALUE} if the heap is empty. */
     long firstDue() {
-        return size == 0 ? Long.MAX_VALUE : dues[0];
+        return size == 0 ? Long.MAX_VALUE : deadlines[0];
     }
 
     /** The task that is due first. */
@@ -31,7 +31,7 @@ final class DueHeap {
     }
 
     void add(WaitingTask task) {
-        if (size == dues.length) {
+        if (size == deadlines.length) {
             resize(size * 2);
         }
         size++;
@@ -55,15 +55,15 @@ final class DueHeap {
             WaitingTask task = tasks[place];
             if (task != null && !task.isTaken()) {
                 tasks[kept] = task;
-                dues[kept] = task.dueNanos;
+                deadlines[kept] = task.dueNanos;
                 kept++;
             }
         }
         int removed = size - kept;
         Arrays.fill(tasks, kept, size, null);
         size = kept;
-        if (size < dues.length / 4) {
-            resize(Math.max(SMALLEST, size * 2));
+        if (size < deadlines.length / 4) {
+            resize(Math.max(MIN_CAPACITY, size * 2));
         }
         for (int place = size / 2 - 1; place >= 0; place--) {
             WaitingTask task = tasks[place];
@@ -75,7 +75,7 @@ final class DueHeap {
     }
 
     private void resize(int capacity) {
-        dues = Arrays.copyOf(dues, capacity);
+        deadlines = Arrays.copyOf(deadlines, capacity);
         tasks = Arrays.copyOf(tasks, capacity);
     }
 
@@ -84,7 +84,7 @@ final class DueHeap {
         int place = from;
         while (place > 0) {
             int parent = (place - 1) / 2;
-            if (dues[parent] <= task.dueNanos) {
+            if (deadlines[parent] <= task.dueNanos) {
                 break;
             }
             move(parent, place);
@@ -98,10 +98,10 @@ final class DueHeap {
         int place = from;
         while (2 * place + 1 < size) {
             int child = 2 * place + 1;
-            if (child + 1 < size && dues[child + 1] < dues[child]) {
+            if (child + 1 < size && deadlines[child + 1] < deadlines[child]) {
                 child++;
             }
-            if (task.dueNanos <= dues[child]) {
+            if (task.dueNanos <= deadlines[child]) {
                 break;
             }
             move(child, place);
@@ -111,12 +111,12 @@ final class DueHeap {
     }
 
     private void move(int from, int to) {
-        dues[to] = dues[from];
+        deadlines[to] = deadlines[from];
         tasks[to] = tasks[from];
     }
 
     private void put(WaitingTask task, int place) {
-        dues[place] = task.dueNanos;
+        deadlines[place] = task.dueNanos;
         tasks[place] = task;
     }
 }

@@ -31,7 +31,7 @@ public final class ManualClock implements Clock {
     /** Advances wall and monotonic time without running timers; see {@link ManualTimers#advance}. */
     public synchronized void advance(Duration step) {
         if (step.isNegative()) {
-            throw new IllegalArgumentException("a clock does not go back: " + step);
+            throw new IllegalArgumentException("the clock cannot move backwards: " + step);
         }
         nanos += step.toNanos();
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Nearly all tasks are canceled, because most blocking queries and RPCs finish long before their deadlines.
  * Canceling clears the task's action so that everything it references can be collected. The empty task stays in the
  * heap until it reaches the top or the loop purges all empty tasks. A purge happens when as many tasks have been
- * canceled as were live after the previous purge, but at least {@link #FEWEST}. Each task therefore costs constant
+ * canceled as were live after the previous purge, but at least {@link #MIN_CANCELLED}. Each task therefore costs constant
  * amortized work, and empty tasks use no more memory than live ones.
  */
 final class TimerLoop implements Runnable {
@@ -26,7 +26,7 @@ final class TimerLoop implements Runnable {
     static final long RESOLUTION_NANOS = 10_000_000;
 
     /** The minimum number of canceled tasks that triggers a purge. */
-    static final int FEWEST = 1024;
+    static final int MIN_CANCELLED = 1024;
 
     /** Only every so many cancellations wake the loop, because it may take a moment to respond. A power of two. */
     private static final int BETWEEN_CALLS = 256;
@@ -38,7 +38,7 @@ final class TimerLoop implements Runnable {
     private final DueHeap heap = new DueHeap();
     private final AtomicReference<@Nullable WaitingTask> arrived = new AtomicReference<>();
     private final AtomicInteger cancelled = new AtomicInteger();
-    private volatile int mostCancelled = FEWEST;
+    private volatile int maxCancelled = MIN_CANCELLED;
     private volatile long sleepsUntil = AWAKE;
     private volatile @Nullable Thread thread;
     private volatile boolean closed;
@@ -63,7 +63,7 @@ final class TimerLoop implements Runnable {
     /** Counts a canceled task. */
     void cancelled() {
         int count = cancelled.incrementAndGet();
-        if (count >= mostCancelled && count % BETWEEN_CALLS == 0) {
+        if (count >= maxCancelled && count % BETWEEN_CALLS == 0) {
             wake();
         }
     }
@@ -88,7 +88,7 @@ final class TimerLoop implements Runnable {
         while (!closed) {
             long now = now();
             sortIn();
-            if (cancelled.get() >= mostCancelled) {
+            if (cancelled.get() >= maxCancelled) {
                 clearCancelled();
             }
             runDue(now);
@@ -112,7 +112,7 @@ final class TimerLoop implements Runnable {
 
     private void clearCancelled() {
         cancelled.addAndGet(-heap.removeTaken());
-        mostCancelled = Math.max(FEWEST, heap.size());
+        maxCancelled = Math.max(MIN_CANCELLED, heap.size());
     }
 
     private void runDue(long now) {
@@ -136,7 +136,7 @@ final class TimerLoop implements Runnable {
         sleepsUntil = until;
         // Check every wake-up condition just before parking, because a task that waited for a lock may have consumed
         // the permit.
-        if (arrived.get() == null && !closed && cancelled.get() < mostCancelled) {
+        if (arrived.get() == null && !closed && cancelled.get() < maxCancelled) {
             LockSupport.parkNanos(this, until - now());
         }
         sleepsUntil = AWAKE;

@@ -70,10 +70,10 @@ public record CaFiles(X509Certificate certificate, CertificateAuthority authorit
      * Returns why clients that trust this CA would reject a certificate that it signed, or {@code null} if they would
      * accept it.
      */
-    public @Nullable String refusal(X509Certificate signed) {
+    public @Nullable String rejection(X509Certificate signed) {
         X509Certificate[] trusted = {certificate};
-        String refusal =
+        String rejection =
                 ChainValidator.of(new X509Certificate[] {signed}, trusted, CertificateUsage.SERVER, Instant.now());
-        return refusal == null ? null : "x509: " + refusal;
+        return rejection == null ? null : "x509: " + rejection;
     }
 }

@@ -37,7 +37,7 @@ public final class CertificateRules {
      * @param host a name or IP address, with or without brackets
      * @return {@code null} if it is valid, otherwise the message that follows {@code x509: }
      */
-    public static @Nullable String refusal(X509Certificate certificate, String host, Instant now) {
+    public static @Nullable String rejection(X509Certificate certificate, String host, Instant now) {
         String outOfTime = outOfTime(certificate, now);
         return outOfTime != null ? outOfTime : mismatch(certificate, unbracketed(host));
     }
@@ -78,8 +78,8 @@ public final class CertificateRules {
     private static @Nullable String mismatch(X509Certificate certificate, String host) {
         InetAddress address = GoAddress.parse(host);
         List<String> valid = address == null ? hostNames(certificate) : addresses(certificate);
-        String wanted = address == null ? host : GoAddress.text(address);
-        if (valid.stream().anyMatch(each -> address == null ? matches(each, host) : each.equals(wanted))) {
+        String expected = address == null ? host : GoAddress.text(address);
+        if (valid.stream().anyMatch(each -> address == null ? matches(each, host) : each.equals(expected))) {
             return null;
         }
         if (!hasNames(certificate) && matches(X500Names.common(certificate.getSubjectX500Principal()), host)) {
@@ -88,19 +88,19 @@ public final class CertificateRules {
         if (valid.isEmpty()) {
             return address == null
                     ? "certificate is not valid for any names, but wanted to match " + host
-                    : "cannot validate certificate for " + wanted + " because it doesn't contain any IP SANs";
+                    : "cannot validate certificate for " + expected + " because it doesn't contain any IP SANs";
         }
         if (valid.size() >= MANY) {
             return "certificate is valid for " + valid.size() + (address == null ? " names" : " IP SANs")
-                    + ", but none matched " + wanted;
+                    + ", but none matched " + expected;
         }
-        return "certificate is valid for " + String.join(", ", valid) + ", not " + wanted;
+        return "certificate is valid for " + String.join(", ", valid) + ", not " + expected;
     }
 
     /** A wildcard matches only the whole first label. */
     private static boolean matches(String pattern, String host) {
-        String wanted = host.toLowerCase(Locale.ROOT);
-        String name = wanted.endsWith(".") ? wanted.substring(0, wanted.length() - 1) : wanted;
+        String expected = host.toLowerCase(Locale.ROOT);
+        String name = expected.endsWith(".") ? expected.substring(0, expected.length() - 1) : expected;
         String allowed = pattern.toLowerCase(Locale.ROOT);
         if (name.isEmpty() || !allowed.startsWith("*.")) {
             return !name.isEmpty() && allowed.equals(name);

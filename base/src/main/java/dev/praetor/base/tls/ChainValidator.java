@@ -70,13 +70,13 @@ final class ChainValidator {
         if (outOfTime != null) {
             return outOfTime;
         }
-        return trusted.contains(own) ? usageRefusal(List.of(own)) : from(new ArrayList<>(List.of(own)));
+        return trusted.contains(own) ? usageError(List.of(own)) : from(new ArrayList<>(List.of(own)));
     }
 
     /** Returns why a path cannot be extended to a trusted CA, or {@code null} if it can. */
     private @Nullable String from(List<X509Certificate> path) {
         X509Certificate certificate = path.getLast();
-        String refusal = null;
+        String rejection = null;
         String hint = "";
         for (X509Certificate candidate : candidates(certificate)) {
             if (path.contains(candidate)) {
@@ -93,15 +93,15 @@ final class ChainValidator {
             String invalid = invalid(candidate, path);
             if (invalid == null) {
                 path.add(candidate);
-                invalid = trusted.contains(candidate) ? usageRefusal(path) : from(path);
+                invalid = trusted.contains(candidate) ? usageError(path) : from(path);
                 path.removeLast();
             }
             if (invalid == null) {
                 return null;
             }
-            refusal = invalid;
+            rejection = invalid;
         }
-        return refusal == null ? UNKNOWN + hint : refusal;
+        return rejection == null ? UNKNOWN + hint : rejection;
     }
 
     private List<X509Certificate> candidates(X509Certificate certificate) {
@@ -157,7 +157,7 @@ final class ChainValidator {
         }
         String name;
         try {
-            name = DnsConstraints.of(authority).refusal(CertificateRules.hostNames(chain.getFirst()));
+            name = DnsConstraints.of(authority).rejection(CertificateRules.hostNames(chain.getFirst()));
         } catch (IllegalArgumentException malformed) {
             return "invalid NameConstraints extension";
         }
@@ -169,7 +169,7 @@ final class ChainValidator {
                 : null;
     }
 
-    private @Nullable String usageRefusal(List<X509Certificate> path) {
+    private @Nullable String usageError(List<X509Certificate> path) {
         return path.stream().allMatch(this::isPermitted) ? null : "certificate specifies an incompatible key usage";
     }
 

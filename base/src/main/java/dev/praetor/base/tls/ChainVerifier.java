@@ -44,10 +44,10 @@ final class ChainVerifier {
     /**
      * @param check runs the JDK's verification after Go's rules have passed
      */
-    void judge(X509Certificate[] chain, Platform check) throws CertificateRefusedException {
-        String refusal = ChainValidator.of(chain, issuers(), usage, Instant.now());
-        if (refusal != null || platform == null) {
-            throw refused(String.valueOf(refusal), null);
+    void verifyChain(X509Certificate[] chain, Platform check) throws CertificateRejectedException {
+        String rejection = ChainValidator.of(chain, issuers(), usage, Instant.now());
+        if (rejection != null || platform == null) {
+            throw rejected(String.valueOf(rejection), null);
         }
         try {
             check.check(platform);
@@ -56,12 +56,12 @@ final class ChainVerifier {
             while (deepest.getCause() != null) {
                 deepest = deepest.getCause();
             }
-            throw refused(String.valueOf(deepest.getMessage()), e);
+            throw rejected(String.valueOf(deepest.getMessage()), e);
         }
     }
 
     /** Creates the exception for a reason, which is the message that follows {@code x509: }. */
-    CertificateRefusedException refused(String reason, @Nullable Throwable cause) {
-        return new CertificateRefusedException(prefix + reason, cause);
+    CertificateRejectedException rejected(String reason, @Nullable Throwable cause) {
+        return new CertificateRejectedException(prefix + reason, cause);
     }
 }

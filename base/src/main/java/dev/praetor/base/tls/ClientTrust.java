@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies client certificates ({@code verify_incoming}). They must chain to a trusted CA; names are not checked.
- * Failures throw {@link CertificateRefusedException} with Go's message. Immutable.
+ * Failures throw {@link CertificateRejectedException} with Go's message. Immutable.
  */
 public final class ClientTrust extends X509ExtendedTrustManager {
 
-    private static final String NO_SERVERS = "only certificates of clients are judged here";
+    private static final String NO_SERVERS = "this trust manager verifies only client certificates";
 
-    private final ChainVerifier authorities;
+    private final ChainVerifier cas;
 
-    private ClientTrust(ChainVerifier authorities) {
-        this.authorities = authorities;
+    private ClientTrust(ChainVerifier cas) {
+        this.cas = cas;
     }
 
     /**
@@ -37,33 +37,33 @@ public final class ClientTrust extends X509ExtendedTrustManager {
      *
      * @return the error, or {@code null} if it is valid
      */
-    public @Nullable String refusal(X509Certificate[] chain, String host) {
-        String refusal = CertificateRules.refusal(chain[0], host, Instant.now());
-        if (refusal != null) {
-            return "x509: " + refusal;
+    public @Nullable String rejection(X509Certificate[] chain, String host) {
+        String rejection = CertificateRules.rejection(chain[0], host, Instant.now());
+        if (rejection != null) {
+            return "x509: " + rejection;
         }
         try {
             String type = chain[0].getPublicKey().getAlgorithm();
-            authorities.judge(chain, platform -> platform.checkClientTrusted(chain, type));
+            cas.verifyChain(chain, platform -> platform.checkClientTrusted(chain, type));
             return null;
-        } catch (CertificateRefusedException e) {
+        } catch (CertificateRejectedException e) {
             return e.getMessage();
         }
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        authorities.judge(chain, platform -> platform.checkClientTrusted(chain, type, socket));
+        cas.verifyChain(chain, platform -> platform.checkClientTrusted(chain, type, socket));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        authorities.judge(chain, platform -> platform.checkClientTrusted(chain, type, engine));
+        cas.verifyChain(chain, platform -> platform.checkClientTrusted(chain, type, engine));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        authorities.judge(chain, platform -> platform.checkClientTrusted(chain, type));
+        cas.verifyChain(chain, platform -> platform.checkClientTrusted(chain, type));
     }
 
     @Override
@@ -83,6 +83,6 @@ public final class ClientTrust extends X509ExtendedTrustManager {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return authorities.issuers();
+        return cas.issuers();
     }
 }

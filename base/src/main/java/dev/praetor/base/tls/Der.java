@@ -35,7 +35,7 @@ final class Der {
 
     private static int contentOffset(byte[] bytes, int at) {
         if (at + 2 > bytes.length || bytes[at] != SEQUENCE) {
-            throw new IllegalArgumentException("no sequence at " + at);
+            throw new IllegalArgumentException("expected a DER sequence at offset " + at);
         }
         int first = bytes[at + 1] & 0xff;
         return at + 2 + (first < 0x80 ? 0 : first & 0x7f);

@@ -47,7 +47,7 @@ record DnsConstraints(List<String> permitted, List<String> excluded) {
 
     /** Returns Go's error for a name that is not allowed, or {@code null} if all are. */
     @Nullable
-    String refusal(List<String> names) {
+    String rejection(List<String> names) {
         for (String name : names) {
             for (String domain : excluded) {
                 if (isWithin(name, domain)) {

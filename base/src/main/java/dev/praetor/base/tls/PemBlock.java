@@ -1,6 +1,6 @@
 package dev.praetor.base.tls;
 
-import dev.praetor.base.text.SavedText;
+import dev.praetor.base.text.TextDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -32,7 +32,7 @@ record PemBlock(String type, boolean encrypted, byte[] bytes) {
         boolean encrypted = false;
         StringBuilder content = new StringBuilder();
         // Text around the blocks may be in any encoding.
-        String text = new String(SavedText.withoutMark(file), StandardCharsets.ISO_8859_1);
+        String text = new String(TextDecoder.withoutMark(file), StandardCharsets.ISO_8859_1);
         for (String untrimmed :
                 text.replace(JOINED, DASHES + "\n" + BEGIN).lines().toList()) {
             String line = untrimmed.strip();

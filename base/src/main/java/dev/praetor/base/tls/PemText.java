@@ -24,7 +24,8 @@ public final class PemText {
      */
     public static String ofPrivate(KeyPair keys) {
         if (!(keys.getPrivate() instanceof ECPrivateKey key)) {
-            throw new IllegalArgumentException("no EC key: " + keys.getPrivate().getAlgorithm());
+            throw new IllegalArgumentException(
+                    "not an EC key: " + keys.getPrivate().getAlgorithm());
         }
         SubjectPublicKeyInfo certified =
                 SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded());
@@ -36,7 +37,7 @@ public final class PemText {
         try {
             return write(new PemObject("EC PRIVATE KEY", form.getEncoded()));
         } catch (IOException e) {
-            throw new IllegalArgumentException("no form in PEM for " + key, e);
+            throw new IllegalArgumentException("cannot PEM-encode " + key, e);
         }
     }
 
@@ -50,7 +51,7 @@ public final class PemText {
         try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
             writer.writeObject(object);
         } catch (IOException e) {
-            throw new IllegalArgumentException("no form in PEM for " + object.getClass(), e);
+            throw new IllegalArgumentException("cannot PEM-encode " + object.getClass(), e);
         }
         return text.toString();
     }

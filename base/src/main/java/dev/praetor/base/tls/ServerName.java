@@ -16,9 +16,9 @@ public final class ServerName {
      * @param name the name or address that the connection was created for
      * @param verify whether the certificate must match the name
      */
-    public static void ask(SSLParameters parameters, String name, boolean verify) {
+    public static void call(SSLParameters parameters, String name, boolean verify) {
         boolean address = CertificateRules.isAddress(name);
-        boolean askable = !address && isAskable(name);
+        boolean askable = !address && isValidSni(name);
         if (askable) {
             parameters.setServerNames(List.of(new SNIHostName(name)));
         }
@@ -28,7 +28,7 @@ public final class ServerName {
         }
     }
 
-    private static boolean isAskable(String name) {
+    private static boolean isValidSni(String name) {
         try {
             return !new SNIHostName(name).getAsciiName().endsWith(".");
         } catch (IllegalArgumentException beyond) {

@@ -64,7 +64,7 @@ public final class ServerTls {
         if (clientCertificates) {
             ClientTrust trust = ClientTrust.of(trusted);
             return new ServerTls(
-                    new JdkListenerTls(TlsEngines.judging(identity, trust, protocols, suites), true, protocol));
+                    new JdkListenerTls(TlsEngines.verifyingWith(identity, trust, protocols, suites), true, protocol));
         }
         if (library == TlsLibrary.BORINGSSL && BoringListenerTls.shows(identity)) {
             return new ServerTls(BoringListenerTls.of(identity, protocols, suites, protocol));

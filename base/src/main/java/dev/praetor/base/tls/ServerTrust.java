@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Verifies server certificates in Go's order and with Go's messages: first the validity period and name
  * ({@link CertificateRules}), then the chain to a trusted CA. The expected name is the peer host that the socket or
- * engine was created for. Failures throw {@link CertificateRefusedException}. Immutable.
+ * engine was created for. Failures throw {@link CertificateRejectedException}. Immutable.
  *
  * <p>Callers that verify names should also enable the JDK's check ({@link ServerName}) as a second line of defense.
  */
 public final class ServerTrust extends X509ExtendedTrustManager {
 
-    private static final String NO_CLIENTS = "only certificates of servers are judged here";
+    private static final String NO_CLIENTS = "this trust manager verifies only server certificates";
 
-    private final ChainVerifier authorities;
+    private final ChainVerifier cas;
     private final boolean named;
 
-    private ServerTrust(ChainVerifier authorities, boolean named) {
-        this.authorities = authorities;
+    private ServerTrust(ChainVerifier cas, boolean named) {
+        this.cas = cas;
         this.named = named;
     }
 
@@ -47,32 +47,32 @@ public final class ServerTrust extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
         checkOwn(chain[0], socket instanceof SSLSocket secured ? secured.getHandshakeSession() : null);
-        authorities.judge(chain, platform -> platform.checkServerTrusted(chain, type, socket));
+        cas.verifyChain(chain, platform -> platform.checkServerTrusted(chain, type, socket));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
         checkOwn(chain[0], engine == null ? null : engine.getHandshakeSession());
-        authorities.judge(chain, platform -> platform.checkServerTrusted(chain, type, engine));
+        cas.verifyChain(chain, platform -> platform.checkServerTrusted(chain, type, engine));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new CertificateException("without a connection there is no name to look for");
+        throw new CertificateException("hostname verification requires a connection");
     }
 
     /** Checks the leaf certificate. A connection without a peer host matches no name. */
     private void checkOwn(X509Certificate certificate, @Nullable SSLSession session) throws CertificateException {
         Instant now = Instant.now();
-        String refusal;
+        String rejection;
         if (named) {
             String host = session == null ? null : session.getPeerHost();
-            refusal = CertificateRules.refusal(certificate, host == null ? "" : host, now);
+            rejection = CertificateRules.rejection(certificate, host == null ? "" : host, now);
         } else {
-            refusal = CertificateRules.outOfTime(certificate, now);
+            rejection = CertificateRules.outOfTime(certificate, now);
         }
-        if (refusal != null) {
-            throw authorities.refused(refusal, null);
+        if (rejection != null) {
+            throw cas.rejected(rejection, null);
         }
     }
 
@@ -93,6 +93,6 @@ public final class ServerTrust extends X509ExtendedTrustManager {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return authorities.issuers();
+        return cas.issuers();
     }
 }

@@ -42,8 +42,8 @@ final class SingleIdentityKeyManager extends X509ExtendedKeyManager {
         if (issuers == null || issuers.length == 0) {
             return true;
         }
-        List<Principal> wanted = List.of(issuers);
-        return identity.chain().stream().anyMatch(each -> wanted.contains(each.getIssuerX500Principal()));
+        List<Principal> expected = List.of(issuers);
+        return identity.chain().stream().anyMatch(each -> expected.contains(each.getIssuerX500Principal()));
     }
 
     @Override

@@ -51,7 +51,7 @@ public final class TlsEngines {
      * @param suites the TLS 1.2 cipher suites, ignoring those that the JDK lacks; empty for the defaults. TLS 1.3
      *     suites are always enabled
      */
-    public static TlsEngines judging(
+    public static TlsEngines verifyingWith(
             @Nullable Identity identity, X509ExtendedTrustManager trust, List<String> protocols, List<String> suites)
             throws TlsException {
         return new TlsEngines(identity, trust, protocols, suites, false);
@@ -96,7 +96,7 @@ public final class TlsEngines {
         SSLEngine engine = limited(context().createSSLEngine(name, port));
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
-        ServerName.ask(parameters, name, verify);
+        ServerName.call(parameters, name, verify);
         engine.setSSLParameters(parameters);
         return engine;
     }
@@ -108,7 +108,7 @@ public final class TlsEngines {
         try {
             return TlsContexts.with(identity, trust);
         } catch (TlsException e) {
-            throw new IllegalStateException("the same could be made before", e);
+            throw new IllegalStateException("failed to rebuild a TLS context that was valid before", e);
         }
     }
 

@@ -47,9 +47,9 @@ public final class TlsFailure {
 
     /** Describes a failed handshake or connection, for any application protocol. */
     public static String text(SSLException failure) {
-        String refusal = refusal(failure);
-        if (refusal != null) {
-            return refusal;
+        String rejection = rejection(failure);
+        if (rejection != null) {
+            return rejection;
         }
         String text = String.valueOf(failure.getMessage());
         if (text.startsWith("Unsupported or unrecognized SSL message") || text.startsWith("not an SSL/TLS record")) {
@@ -84,9 +84,9 @@ public final class TlsFailure {
         return text.equals(PLAIN) ? "http: server gave HTTP response to HTTPS client" : text;
     }
 
-    private static @Nullable String refusal(Throwable failure) {
+    private static @Nullable String rejection(Throwable failure) {
         for (Throwable at = failure; at != null; at = at.getCause()) {
-            if (at instanceof CertificateRefusedException refused) {
+            if (at instanceof CertificateRejectedException refused) {
                 return refused.getMessage();
             }
         }

@@ -16,7 +16,7 @@ class GoHostsTest {
     void givesAHintForAPortWithoutAHost() {
         assertThatThrownBy(() -> GoHosts.lookup("8500"))
                 .isInstanceOf(UnknownHostException.class)
-                .hasMessage("lookup 8500: no such host (8500 alone is a port: write 127.0.0.1:8500)");
+                .hasMessage("lookup 8500: no such host (8500 is only a port: use 127.0.0.1:8500)");
     }
 
     @ParameterizedTest
@@ -40,7 +40,7 @@ class GoHostsTest {
     @ParameterizedTest
     @ValueSource(strings = {"node.1", "db-1", "123456789012", "300.1.1.1", "1.2.3.4.5", "0xg"})
     void leavesNamesWithNumbersToTheResolver(String host) throws UnknownHostException {
-        GoHosts.refuseNumber(host);
+        GoHosts.rejectNumber(host);
     }
 
     @Test

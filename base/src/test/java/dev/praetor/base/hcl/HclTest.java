@@ -100,7 +100,7 @@ class HclTest {
                 "{\"a\": 1~~\"b\": 2}%a comma is missing before \"b\" (line 3, column 1)",
                 "{\"a\": {\"b\": 1},~\"c\": 2%a closing brace is missing for the object that begins (line 1, column 1)",
                 "{\"a\": {~\"b\": 1%a closing brace is missing for the object that begins (line 1, column 7)",
-                "{\"a\": 1},~\"b\": 2}%a closing brace too many stands before \"b\" (line 2, column 1)",
+                "{\"a\": 1},~\"b\": 2}%unexpected closing brace before \"b\" (line 2, column 1)",
                 "{\"a\": 1} x%1:11: illegal char",
                 "{\"a\"}%expected: STRING got: RBRACE (line 1, column 5)",
                 "{\"a\": }%Expected object value, got unknown token: 1:7 RBRACE } (line 1, column 7)",
@@ -123,9 +123,9 @@ class HclTest {
             delimiter = '%',
             quoteCharacter = '^',
             value = {
-                "data_dir = /opt/consul%At 1:12: expected '/' for comment; text needs double quotes: \"/opt/consul\"",
-                "node_name = web-1 # x%At 1:13: Unknown token: 1:13 IDENT web-1; text needs double quotes: \"web-1\"",
-                "node_name = 'web'%At 1:13: illegal char; text needs double quotes: \"web\"",
+                "data_dir = /opt/consul%At 1:12: expected '/' for comment; strings need double quotes: \"/opt/consul\"",
+                "node_name = web-1 # x%At 1:13: Unknown token: 1:13 IDENT web-1; strings need double quotes: \"web-1\"",
+                "node_name = 'web'%At 1:13: illegal char; strings need double quotes: \"web\"",
                 "bind_addr = 10.0.0.5%At 1:17: expected: IDENT | STRING | ASSIGN | LBRACE got: FLOAT; text needs double"
                         + " quotes: \"10.0.0.5\"",
                 "node_name =%At 1:12: no value for the key node_name",
@@ -147,9 +147,9 @@ class HclTest {
         assertThatThrownBy(() -> parse("{\"a\":".repeat(100_000)))
                 .hasMessageContaining("nested more than 200 levels deep");
         assertThatThrownBy(() -> parse("a ".repeat(100_000) + "{}"))
-                .hasMessageContaining("more than 200 keys in a row");
+                .hasMessageContaining("more than 200 consecutive keys");
         assertThatThrownBy(() -> parse("{" + "\"a\" ".repeat(100_000) + ":1}"))
-                .hasMessageContaining("more than 200 keys in a row");
+                .hasMessageContaining("more than 200 consecutive keys");
         assertThatThrownBy(() -> Hcl.parse(new byte[Hcl.MAX_LENGTH + 1])).hasMessage("longer than 16777216 bytes");
     }
 

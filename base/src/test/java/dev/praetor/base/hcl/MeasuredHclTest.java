@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class MeasuredHclTest {
 
-    static Stream<String> faults() throws IOException {
+    static Stream<String> errors() throws IOException {
         return rows("faults.txt");
     }
 
@@ -77,8 +77,8 @@ class MeasuredHclTest {
     void rejectsWithPositionAndMessage(String row) {
         assertThatThrownBy(() -> Hcl.parse(bytes(row, 0)))
                 .isInstanceOf(HclException.class)
-                .extracting(fault ->
-                        fault.getMessage().replaceAll("(?s) \\(line \\d+, column \\d+\\)$|; text needs .*", ""))
+                .extracting(error ->
+                        error.getMessage().replaceAll("(?s) \\(line \\d+, column \\d+\\)$|; text needs .*", ""))
                 .isEqualTo(text(row));
     }
 

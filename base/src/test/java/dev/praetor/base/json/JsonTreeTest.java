@@ -34,13 +34,13 @@ class JsonTreeTest {
         assertThatThrownBy(() -> parse("{\n  \"ä\": 1,\n}"))
                 .isInstanceOfSatisfying(
                         JsonSyntaxException.class,
-                        fault -> assertThat(fault.located())
+                        error -> assertThat(error.located())
                                 .isEqualTo("invalid character '}' looking for beginning of object key string"
                                         + " (line 3, column 1)"));
         assertThatThrownBy(() -> parse("{\"ä\": 1, // x"))
                 .isInstanceOfSatisfying(
                         JsonSyntaxException.class,
-                        fault -> assertThat(fault.located()).endsWith("key string (line 1, column 10)"));
+                        error -> assertThat(error.located()).endsWith("key string (line 1, column 10)"));
     }
 
     @Test

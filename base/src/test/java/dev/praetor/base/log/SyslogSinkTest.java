@@ -147,7 +147,7 @@ final class SyslogSinkTest {
             }
             daemon(socket);
             assertThat(next()).endsWith(": line 0\n");
-            assertThat(next()).matches("<132>.*: \\(1\\d{4} log lines dropped: syslog did not keep up\\)\n");
+            assertThat(next()).matches("<132>.*: \\(1\\d{4} log lines dropped: syslog is too slow\\)\n");
         }
     }
 }

@@ -54,7 +54,7 @@ class NamedMetricsTest {
     @Test
     void arbitraryNamesAreBoundedAndExpireQuickly() {
         metrics.counter("client.rpc").increment();
-        for (int i = 0; i < NamedMetrics.MOST_COUNTERS + 500; i++) {
+        for (int i = 0; i < NamedMetrics.MAX_COUNTERS + 500; i++) {
             named.increment("health.service.query", service("guess" + i));
         }
         assertThat(prometheus().lines().filter(line -> line.contains("{service=\"guess")))

@@ -15,8 +15,8 @@ class TunnelTest {
 
     private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
 
-    private ByteArrayInputStream open(String answer) throws IOException {
-        ByteArrayInputStream in = new ByteArrayInputStream(answer.getBytes(StandardCharsets.UTF_8));
+    private ByteArrayInputStream open(String response) throws IOException {
+        ByteArrayInputStream in = new ByteArrayInputStream(response.getBytes(StandardCharsets.UTF_8));
         Tunnel.open(PROXY, "consul.test", 8501, in, sent);
         return in;
     }
@@ -30,10 +30,10 @@ class TunnelTest {
         assertThat(new String(rest.readAllBytes(), StandardCharsets.UTF_8)).isEqualTo("from the host");
     }
 
-    private ByteArrayInputStream openSocks(String credentials, int... answer) throws IOException {
-        byte[] bytes = new byte[answer.length];
-        for (int index = 0; index < answer.length; index++) {
-            bytes[index] = (byte) answer[index];
+    private ByteArrayInputStream openSocks(String credentials, int... response) throws IOException {
+        byte[] bytes = new byte[response.length];
+        for (int index = 0; index < response.length; index++) {
+            bytes[index] = (byte) response[index];
         }
         ByteArrayInputStream in = new ByteArrayInputStream(bytes);
         Tunnel.open(new ProxyAddress("socks5", "proxy.test", 1080, credentials), "a.test", 8500, in, sent);

@@ -191,13 +191,13 @@ class SleepingTimersTest {
     void closesWhileATaskWaits() throws InterruptedException {
         for (int round = 0; round < 20; round++) {
             try (SleepingTimers closing = new SleepingTimers("closing")) {
-                CountDownLatch begun = new CountDownLatch(1);
+                CountDownLatch started = new CountDownLatch(1);
                 CountDownLatch goOn = new CountDownLatch(1);
                 closing.schedule(Duration.ZERO, () -> {
-                    begun.countDown();
+                    started.countDown();
                     awaitInPieces(goOn);
                 });
-                assertThat(begun.await(30, TimeUnit.SECONDS)).isTrue();
+                assertThat(started.await(30, TimeUnit.SECONDS)).isTrue();
                 Thread closer = Thread.ofPlatform().daemon().start(closing::close);
                 await().until(() -> closer.getState() == Thread.State.WAITING);
                 goOn.countDown();

@@ -51,7 +51,7 @@ class CertificateRulesTest {
     @CsvSource({"localhost", "LOCALHOST", "localhost.", "a.web.example", "10.0.0.1", "::1", "[::1]", "0:0:0:0:0:0:0:1"})
     void acceptsMatchingNames(String host) throws Exception {
         X509Certificate certificate = certificate("localhost", "*.web.example", "10.0.0.1", "::1");
-        assertThat(CertificateRules.refusal(certificate, host, NOW)).isNull();
+        assertThat(CertificateRules.rejection(certificate, host, NOW)).isNull();
     }
 
     @ParameterizedTest
@@ -68,7 +68,7 @@ class CertificateRulesTest {
         """)
     void refusesOtherNames(String host, String text) throws Exception {
         X509Certificate certificate = certificate("localhost", "*.web.example", "10.0.0.1", "fe80::1:0");
-        assertThat(CertificateRules.refusal(certificate, host, NOW)).isEqualTo(text);
+        assertThat(CertificateRules.rejection(certificate, host, NOW)).isEqualTo(text);
     }
 
     @ParameterizedTest
@@ -80,14 +80,14 @@ class CertificateRulesTest {
         [::2] | cannot validate certificate for ::2 because it doesn't contain any IP SANs
         """)
     void refusesACertificateWithoutNames(String host, String text) throws Exception {
-        assertThat(CertificateRules.refusal(certificate(), host, NOW)).isEqualTo(text);
+        assertThat(CertificateRules.rejection(certificate(), host, NOW)).isEqualTo(text);
     }
 
     @Test
     void refusesACertificateWithNamesOfTheOtherKindOnly() throws Exception {
-        assertThat(CertificateRules.refusal(certificate("localhost"), "127.0.0.1", NOW))
+        assertThat(CertificateRules.rejection(certificate("localhost"), "127.0.0.1", NOW))
                 .isEqualTo("cannot validate certificate for 127.0.0.1 because it doesn't contain any IP SANs");
-        assertThat(CertificateRules.refusal(certificate("127.0.0.1"), "common.example", NOW))
+        assertThat(CertificateRules.rejection(certificate("127.0.0.1"), "common.example", NOW))
                 .isEqualTo("certificate is not valid for any names, but wanted to match common.example");
     }
 
@@ -95,10 +95,10 @@ class CertificateRulesTest {
     void countsNamesWhereThereAreMany() throws Exception {
         String[] names = new String[100];
         Arrays.setAll(names, each -> "n" + each);
-        assertThat(CertificateRules.refusal(certificate(names), "x", NOW))
+        assertThat(CertificateRules.rejection(certificate(names), "x", NOW))
                 .isEqualTo("certificate is valid for 100 names, but none matched x");
         Arrays.setAll(names, each -> "10.0.0." + each);
-        assertThat(CertificateRules.refusal(certificate(names), "127.0.0.1", NOW))
+        assertThat(CertificateRules.rejection(certificate(names), "127.0.0.1", NOW))
                 .isEqualTo("certificate is valid for 100 IP SANs, but none matched 127.0.0.1");
     }
 
@@ -120,10 +120,10 @@ class CertificateRulesTest {
 
     @Test
     void checksTheValidityPeriodFirst() throws Exception {
-        assertThat(CertificateRules.refusal(certificate(), "x", END.plusSeconds(1)))
+        assertThat(CertificateRules.rejection(certificate(), "x", END.plusSeconds(1)))
                 .startsWith("certificate has expired or is not yet valid: current time ")
                 .endsWith(" is after 2027-01-01T00:00:00Z");
-        assertThat(CertificateRules.refusal(certificate(), "x", BEGIN.minusSeconds(1)))
+        assertThat(CertificateRules.rejection(certificate(), "x", BEGIN.minusSeconds(1)))
                 .endsWith(" is before 2026-01-01T00:00:00Z");
     }
 }

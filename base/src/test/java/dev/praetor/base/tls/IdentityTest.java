@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The messages that Consul 1.21.4 prints at startup after "Failed to load cert/key pair: ". */
 final class IdentityTest {
 
-    private final FreshAuthority authority = new FreshAuthority("authority");
+    private final EphemeralCa authority = new EphemeralCa("authority");
 
     private static byte[] text(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
@@ -32,14 +32,14 @@ final class IdentityTest {
     }
 
     private byte[] certificate(KeyPair keys) {
-        return TestPem.pem(authority.sign(FreshAuthority.content("n").build(), keys.getPublic()));
+        return TestPem.pem(authority.sign(EphemeralCa.content("n").build(), keys.getPublic()));
     }
 
     private static byte[] pkcs8(KeyPair keys) throws PemGenerationException {
         return TestPem.pem(new JcaPKCS8Generator(keys.getPrivate(), null));
     }
 
-    private static void assertRefused(byte[] certificate, byte[] key, String message) {
+    private static void assertRejected(byte[] certificate, byte[] key, String message) {
         assertThatThrownBy(() -> Identity.of(certificate, key))
                 .isInstanceOf(TlsException.class)
                 .hasMessage(message);
@@ -82,24 +82,24 @@ final class IdentityTest {
         KeyPair ec = TestPem.keys("EC");
         byte[] key = pkcs8(rsa);
         byte[] certificate = certificate(rsa);
-        assertRefused(text("hello\n"), key, "tls: failed to find any PEM data in certificate input");
-        assertRefused(new byte[0], key, "tls: failed to find any PEM data in certificate input");
-        assertRefused(
+        assertRejected(text("hello\n"), key, "tls: failed to find any PEM data in certificate input");
+        assertRejected(new byte[0], key, "tls: failed to find any PEM data in certificate input");
+        assertRejected(
                 text("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"),
                 key,
                 "x509: malformed certificate");
-        assertRefused(certificate, text("hello\n"), "tls: failed to find any PEM data in key input");
-        assertRefused(
+        assertRejected(certificate, text("hello\n"), "tls: failed to find any PEM data in key input");
+        assertRejected(
                 certificate,
                 text("-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n"),
                 "tls: failed to parse private key");
-        assertRefused(certificate, pkcs8(ec), "tls: private key type does not match public key type");
-        assertRefused(
+        assertRejected(certificate, pkcs8(ec), "tls: private key type does not match public key type");
+        assertRejected(
                 certificate, TestPem.pem(ec.getPrivate()), "tls: private key type does not match public key type");
-        assertRefused(certificate, pkcs8(TestPem.keys("RSA")), "tls: private key does not match public key");
-        assertRefused(
+        assertRejected(certificate, pkcs8(TestPem.keys("RSA")), "tls: private key does not match public key");
+        assertRejected(
                 certificate, certificate, "tls: found a certificate rather than a key in the PEM for the private key");
-        assertRefused(
+        assertRejected(
                 key,
                 key,
                 "tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs"
@@ -109,11 +109,11 @@ final class IdentityTest {
     @Test
     void refusesEncryptedKeys() {
         byte[] certificate = certificate(TestPem.keys("RSA"));
-        assertRefused(
+        assertRejected(
                 certificate,
                 text("-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----\n"),
                 "tls: failed to parse private key");
-        assertRefused(
+        assertRejected(
                 certificate,
                 text("-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES\n\nAAAA\n"
                         + "-----END RSA PRIVATE KEY-----\n"),

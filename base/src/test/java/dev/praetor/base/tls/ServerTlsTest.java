@@ -30,7 +30,7 @@ class ServerTlsTest {
     private static final List<String> VERSIONS = List.of("TLSv1.2", "TLSv1.3");
 
     private final TlsLibrary library;
-    private final FreshAuthority authority = new FreshAuthority("authority");
+    private final EphemeralCa authority = new EphemeralCa("authority");
     private final Identity server = authority.issue("server", "localhost");
 
     ServerTlsTest(TlsLibrary library) {
@@ -53,9 +53,9 @@ class ServerTlsTest {
         EmbeddedChannel accepted = new EmbeddedChannel(accepting);
         boolean moved = true;
         while (moved) {
-            boolean asked = pass(client, accepted);
+            boolean requested = pass(client, accepted);
             boolean answered = pass(accepted, client);
-            moved = asked || answered;
+            moved = requested || answered;
         }
         assertThat(accepting.handshakeFuture().isDone()).isTrue();
         return outcome(accepting);
@@ -89,14 +89,14 @@ class ServerTlsTest {
     void reportsWhyACertificateIsUntrusted() throws TlsException {
         ServerTls listener = listener(VERSIONS, true);
         KeyPair keys = CertificateAuthority.newKeys();
-        CertificateContent old = FreshAuthority.content("old", Duration.ofDays(-9), Duration.ofDays(-1))
+        CertificateContent old = EphemeralCa.content("old", Duration.ofDays(-9), Duration.ofDays(-1))
                 .build();
         Identity expired = new Identity(List.of(authority.sign(old, keys.getPublic())), keys.getPrivate());
         for (String version : VERSIONS) {
             assertThat(shake(listener, authority.issue("client"), version)).isEmpty();
             assertThat(shake(listener, expired, version))
                     .startsWith("tls: failed to verify certificate: x509: certificate has expired or is not yet valid");
-            assertThat(shake(listener, new FreshAuthority("authority").issue("client"), version))
+            assertThat(shake(listener, new EphemeralCa("authority").issue("client"), version))
                     .startsWith("tls: failed to verify certificate: x509: certificate signed by unknown authority"
                             + " (possibly because of");
         }
@@ -120,7 +120,7 @@ class ServerTlsTest {
     void acceptsEveryKeyTypeOnBothSides() throws Exception {
         for (String algorithm : List.of("EC", "Ed25519")) {
             KeyPair keys = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
-            CertificateContent content = FreshAuthority.content("n").build();
+            CertificateContent content = EphemeralCa.content("n").build();
             Identity identity = new Identity(List.of(authority.sign(content, keys.getPublic())), keys.getPrivate());
             for (boolean clientCertificates : List.of(true, false)) {
                 ServerTls listener = ServerTls.of(
@@ -145,8 +145,8 @@ class ServerTlsTest {
 
     @Test
     void tellsThatAClientRefusedItsCertificate() throws TlsException {
-        ServerTls listener = ServerTls.of(
-                library, new FreshAuthority("other").issue("server"), List.of(), VERSIONS, List.of(), false);
+        ServerTls listener =
+                ServerTls.of(library, new EphemeralCa("other").issue("server"), List.of(), VERSIONS, List.of(), false);
         for (String version : VERSIONS) {
             assertThat(shake(listener, null, version)).isEqualTo("remote error: tls: unknown certificate");
         }

@@ -63,7 +63,7 @@ class ServerTrustTest {
         return below(issuer, content("server").hosts(hosts).usage(CertificateUsage.SERVER));
     }
 
-    private static @Nullable String refusal(X509Certificate trusted, Party... chain) {
+    private static @Nullable String rejection(X509Certificate trusted, Party... chain) {
         X509Certificate[] shown = new X509Certificate[chain.length];
         for (int i = 0; i < chain.length; i++) {
             shown[i] = chain[i].certificate();
@@ -76,22 +76,22 @@ class ServerTrustTest {
         Party root = root("root");
         Party middle = below(root, content("middle").authority());
         Party server = server(middle, "localhost");
-        assertThat(refusal(root.certificate(), server, middle)).isNull();
-        assertThat(refusal(middle.certificate(), server)).isNull();
-        assertThat(refusal(server.certificate(), server)).isNull();
-        assertThat(refusal(root.certificate(), server)).isEqualTo("certificate signed by unknown authority");
-        assertThat(refusal(root("other").certificate(), server, middle))
+        assertThat(rejection(root.certificate(), server, middle)).isNull();
+        assertThat(rejection(middle.certificate(), server)).isNull();
+        assertThat(rejection(server.certificate(), server)).isNull();
+        assertThat(rejection(root.certificate(), server)).isEqualTo("certificate signed by unknown authority");
+        assertThat(rejection(root("other").certificate(), server, middle))
                 .isEqualTo("certificate signed by unknown authority");
     }
 
     @Test
     void reportsACaWithTheRightNameButWrongKey() throws TlsException {
         Party root = root("ca");
-        assertThat(refusal(root("ca").certificate(), server(root, "localhost")))
+        assertThat(rejection(root("ca").certificate(), server(root, "localhost")))
                 .isEqualTo("certificate signed by unknown authority (possibly because of \"x509: ECDSA verification"
                         + " failure\" while trying to verify candidate authority certificate \"ca\")");
         Party none = root(content("notca"));
-        assertThat(refusal(none.certificate(), server(none, "localhost")))
+        assertThat(rejection(none.certificate(), server(none, "localhost")))
                 .isEqualTo("certificate signed by unknown authority (possibly because of \"x509: invalid signature:"
                         + " parent certificate cannot sign this kind of certificate\" while trying to verify candidate"
                         + " authority certificate \"notca\")");
@@ -101,25 +101,25 @@ class ServerTrustTest {
     void enforcesCaValidityNameConstraintsAndUsages() throws TlsException {
         Party old =
                 root(content("old", Duration.ofDays(-9), Duration.ofDays(-1)).authority());
-        assertThat(refusal(old.certificate(), server(old, "localhost")))
+        assertThat(rejection(old.certificate(), server(old, "localhost")))
                 .startsWith("certificate has expired or is not yet valid: current time ")
                 .contains(" is after ");
         Party root = root("root");
         Party later = below(
                 root, content("later", Duration.ofDays(1), Duration.ofDays(2)).authority());
-        assertThat(refusal(root.certificate(), server(later, "localhost"), later))
+        assertThat(rejection(root.certificate(), server(later, "localhost"), later))
                 .contains(" is before ");
         Party narrow =
                 root(content("narrow").authority().permittedDomain("consul").permittedDomain("localhost"));
-        assertThat(refusal(narrow.certificate(), server(narrow, "localhost", "a.consul", "10.0.0.1")))
+        assertThat(rejection(narrow.certificate(), server(narrow, "localhost", "a.consul", "10.0.0.1")))
                 .isNull();
-        assertThat(refusal(narrow.certificate(), server(narrow, "localhost", "web.example")))
+        assertThat(rejection(narrow.certificate(), server(narrow, "localhost", "web.example")))
                 .isEqualTo("a root or intermediate certificate is not authorized to sign for this name: DNS name"
                         + " \"web.example\" is not permitted by any constraint");
         Party clients = root(content("clients").authority().usage(CertificateUsage.CLIENT));
-        assertThat(refusal(clients.certificate(), server(clients, "localhost")))
+        assertThat(rejection(clients.certificate(), server(clients, "localhost")))
                 .isEqualTo("certificate specifies an incompatible key usage");
-        assertThat(refusal(
+        assertThat(rejection(
                         root.certificate(),
                         below(root, content("client").hosts("localhost").usage(CertificateUsage.CLIENT))))
                 .isEqualTo("certificate specifies an incompatible key usage");
@@ -160,7 +160,7 @@ class ServerTrustTest {
                             context.getSocketFactory().createSocket(plain, name, listener.getLocalPort(), true)) {
                 SSLParameters parameters = socket.getSSLParameters();
                 if (secondLock) {
-                    ServerName.ask(parameters, name, true);
+                    ServerName.call(parameters, name, true);
                 }
                 socket.setSSLParameters(parameters);
                 socket.startHandshake();
@@ -210,10 +210,10 @@ class ServerTrustTest {
         X509Certificate[] chain = {server(root, "localhost").certificate()};
         SSLEngine engine = SSLContext.getDefault().createSSLEngine();
         assertThatThrownBy(() -> trust.checkServerTrusted(chain, "EC", engine))
-                .isInstanceOf(CertificateRefusedException.class)
+                .isInstanceOf(CertificateRejectedException.class)
                 .hasMessageContaining("certificate is valid for localhost, not ");
         assertThatThrownBy(() -> trust.checkServerTrusted(chain, "EC", new Socket()))
-                .isInstanceOf(CertificateRefusedException.class);
+                .isInstanceOf(CertificateRejectedException.class);
         assertThatThrownBy(() -> trust.checkServerTrusted(chain, "EC")).isInstanceOf(CertificateException.class);
         assertThatThrownBy(() -> trust.checkClientTrusted(chain, "EC")).isInstanceOf(CertificateException.class);
         assertThatThrownBy(() -> trust.checkClientTrusted(chain, "EC", engine))

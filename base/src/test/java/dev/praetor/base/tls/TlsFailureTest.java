@@ -40,7 +40,7 @@ class TlsFailureTest {
     @Test
     void tellsWhyACertificateWasRefused() {
         SSLHandshakeException failure = new SSLHandshakeException("(certificate_unknown) whatever");
-        failure.initCause(new CertificateRefusedException(
+        failure.initCause(new CertificateRejectedException(
                 ChainVerifier.REFUSED + "certificate signed by unknown authority", null));
         assertThat(TlsFailure.text(new SSLException("outer", failure)))
                 .isEqualTo("tls: failed to verify certificate: x509: certificate signed by unknown authority");

@@ -56,9 +56,9 @@ final class ClientCosts {
                 Balancer balancer = server.client().services().balancer("orders", strategy);
                 pick(balancer, WARM_UP_PICKS, new AtomicLong());
                 AtomicLong allocated = new AtomicLong();
-                long began = System.nanoTime();
+                long started = System.nanoTime();
                 pick(balancer, PICKS, allocated);
-                double seconds = (System.nanoTime() - began) / 1e9;
+                double seconds = (System.nanoTime() - started) / 1e9;
                 String name = "client: " + strategy + ", " + THREADS + " threads, ";
                 results.add(new Measurement(name + "picks per second", "M", PICKS / seconds / 1e6));
                 results.add(new Measurement(name + "allocated per pick", "B", allocated.get() / (double) PICKS));
@@ -119,12 +119,12 @@ final class ClientCosts {
             long began = System.nanoTime();
             writes.forEach(client.keys()::putAll);
             changed.await();
-            double heard = (System.nanoTime() - began) / 1e6;
+            double received = (System.nanoTime() - began) / 1e6;
             watches.forEach(Watch::close);
             return List.of(
                     new Measurement("client: threads for " + WATCHES + " watches", "", started),
                     new Measurement("client and test server: heap per watch", "KB", grown / WATCHES / 1e3),
-                    new Measurement("client: time to notify " + WATCHES + " watches", "ms", heard));
+                    new Measurement("client: time to notify " + WATCHES + " watches", "ms", received));
         }
     }
 

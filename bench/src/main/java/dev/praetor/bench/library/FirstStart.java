@@ -10,10 +10,10 @@ public final class FirstStart {
     private FirstStart() {}
 
     public static void main(String[] arguments) {
-        long began = System.nanoTime();
+        long started = System.nanoTime();
         try (PraetorServer server = PraetorServer.create()) {
             server.start();
-            System.out.println((System.nanoTime() - began) / 1000);
+            System.out.println((System.nanoTime() - started) / 1000);
         }
     }
 }

@@ -17,11 +17,11 @@ public final class Main {
         results.addAll(ClientCosts.picks());
         results.addAll(ServerCosts.measure());
         results.addAll(ClientCosts.watches());
-        for (Measurement figure : results) {
+        for (Measurement metric : results) {
             String budget =
-                    Double.isNaN(figure.budget()) ? "" : String.format(Locale.ROOT, "  <= %,.0f", figure.budget());
+                    Double.isNaN(metric.budget()) ? "" : String.format(Locale.ROOT, "  <= %,.0f", metric.budget());
             System.out.printf(
-                    Locale.ROOT, "%-62s %,14.1f %-3s%s%n", figure.name(), figure.value(), figure.unit(), budget);
+                    Locale.ROOT, "%-62s %,14.1f %-3s%s%n", metric.name(), metric.value(), metric.unit(), budget);
         }
         System.exit(0);
     }

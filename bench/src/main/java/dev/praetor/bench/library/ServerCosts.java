@@ -35,10 +35,10 @@ final class ServerCosts {
     private static double startAndClose() {
         long[] times = new long[STARTS];
         for (int round = -WARM_UP; round < STARTS; round++) {
-            long began = System.nanoTime();
+            long started = System.nanoTime();
             PraetorServer.create().start().close();
             if (round >= 0) {
-                times[round] = System.nanoTime() - began;
+                times[round] = System.nanoTime() - started;
             }
         }
         return median(times);
@@ -51,10 +51,10 @@ final class ServerCosts {
             for (int round = -WARM_UP_RESETS; round < RESETS; round++) {
                 server.client().keys().put("a", "1");
                 server.register("web", 8080, Duration.ofSeconds(10));
-                long began = System.nanoTime();
+                long started = System.nanoTime();
                 server.reset();
                 if (round >= 0) {
-                    times[round] = System.nanoTime() - began;
+                    times[round] = System.nanoTime() - started;
                 }
             }
         }

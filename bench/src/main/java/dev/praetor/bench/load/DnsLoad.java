@@ -108,13 +108,13 @@ public final class DnsLoad implements Closeable {
 
     /** Sends {@code rate} queries per second until the deadline, regardless of responses. */
     public void openLoop(double rate, long untilNanos) throws IOException {
-        long began = System.nanoTime();
-        long made = 0;
-        for (long now = began; now < untilNanos; now = System.nanoTime()) {
-            long due = (long) ((now - began) / 1e9 * rate) - made;
+        long started = System.nanoTime();
+        long created = 0;
+        for (long now = started; now < untilNanos; now = System.nanoTime()) {
+            long due = (long) ((now - started) / 1e9 * rate) - created;
             for (long i = Math.min(due, MAX_BATCH); i > 0; i--) {
                 send(clients.get(next++ % clients.size()));
-                made++;
+                created++;
             }
             receive(0, false);
         }

@@ -1,7 +1,5 @@
 package dev.praetor.bench.load;
 
-import dev.praetor.bench.subject.Https;
-import dev.praetor.bench.subject.HttpsIdentity;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -28,7 +26,7 @@ public final class HttpsLoad implements Closeable {
     private final Https target;
     private final HttpsIdentity identity;
     private final boolean kept;
-    private final AtomicLong answers = new AtomicLong();
+    private final AtomicLong responses = new AtomicLong();
     private final AtomicReference<IOException> failure = new AtomicReference<>();
     private final CountDownLatch over = new CountDownLatch(1);
     private final List<Thread> clients = new ArrayList<>();
@@ -48,8 +46,8 @@ public final class HttpsLoad implements Closeable {
     }
 
     /** Returns the number of responses so far. */
-    public long answers() {
-        return answers.get();
+    public long responses() {
+        return responses.get();
     }
 
     /**
@@ -96,7 +94,7 @@ public final class HttpsLoad implements Closeable {
                 if (count < 0 || parser.status() != 200) {
                     throw new EOFException("no response, or unexpected status " + parser.status());
                 }
-                answers.incrementAndGet();
+                responses.incrementAndGet();
             } while (kept && over.getCount() > 0);
         }
     }

@@ -47,12 +47,12 @@ public final class SimpleClient implements Closeable {
     /**
      * Like {@link #call}, for requests that must succeed.
      *
-     * @throws RefusedException if the status is not 200
+     * @throws RequestRejectedException if the status is not 200
      */
     public Result mustCall(byte[] request) throws IOException {
         Result result = call(request);
         if (result.status() != 200) {
-            throw new RefusedException(result.status(), result.body());
+            throw new RequestRejectedException(result.status(), result.body());
         }
         return result;
     }

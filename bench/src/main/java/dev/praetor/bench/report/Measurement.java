@@ -9,9 +9,9 @@ package dev.praetor.bench.report;
  * @param budget the bound on the ratio of the first subject's value to the second's (see docs/ARCHITECTURE.md), or NaN
  *     if there is none
  * @param atLeast whether higher is better, which makes the budget a lower bound
- * @param refusal the HTTP status with which the subject rejected the request, or 0 if it was accepted
+ * @param rejection the HTTP status with which the subject rejected the request, or 0 if it was accepted
  */
-public record Measurement(String name, String unit, double value, double budget, boolean atLeast, int refusal) {
+public record Measurement(String name, String unit, double value, double budget, boolean atLeast, int rejection) {
 
     public Measurement(String name, String unit, double value) {
         this(name, unit, value, Double.NaN);
@@ -28,7 +28,7 @@ public record Measurement(String name, String unit, double value, double budget,
     }
 
     /** Returns a copy marked as rejected with the given status. */
-    public Measurement refused(int status) {
+    public Measurement rejected(int status) {
         return new Measurement(name, unit, value, budget, atLeast, status);
     }
 }

@@ -21,8 +21,8 @@ public final class Table {
     }
 
     public void add(String program, List<Measurement> results) {
-        for (Measurement figure : results) {
-            rows.computeIfAbsent(figure.name(), name -> new LinkedHashMap<>()).put(program, figure);
+        for (Measurement metric : results) {
+            rows.computeIfAbsent(metric.name(), name -> new LinkedHashMap<>()).put(program, metric);
         }
     }
 
@@ -41,7 +41,7 @@ public final class Table {
         lines.add(head);
         rows.forEach((name, results) -> lines.add(line(name, results)));
         comparisons.stream()
-                .filter(each -> rows.containsKey(each.figure()) && rows.containsKey(each.base()))
+                .filter(each -> rows.containsKey(each.metric()) && rows.containsKey(each.base()))
                 .forEach(each -> lines.add(line(each)));
         int[] widths = new int[head.size()];
         for (List<String> line : lines) {
@@ -66,14 +66,14 @@ public final class Table {
         line.add(name);
         line.add(any.unit());
         for (String program : programs) {
-            Measurement figure = results.get(program);
-            line.add(figure == null ? "-" : cell(figure));
+            Measurement metric = results.get(program);
+            line.add(metric == null ? "-" : cell(metric));
         }
         if (programs.size() == 2) {
             Measurement first = results.get(programs.get(0));
             Measurement second = results.get(programs.get(1));
             // A request that only one subject rejected is not comparable work.
-            double ratio = first == null || second == null || first.refusal() != second.refusal()
+            double ratio = first == null || second == null || first.rejection() != second.rejection()
                     ? Double.NaN
                     : first.value() / second.value();
             line.add(Double.isFinite(ratio) ? String.format(Locale.ROOT, "%.2f", ratio) : "-");
@@ -88,10 +88,10 @@ public final class Table {
                 .map(program -> new Measurement(
                         comparison.name(),
                         "x",
-                        value(comparison.figure(), program) / value(comparison.base(), program),
+                        value(comparison.metric(), program) / value(comparison.base(), program),
                         comparison.budget()))
                 .toList();
-        results.forEach(figure -> line.add(cell(figure)));
+        results.forEach(metric -> line.add(cell(metric)));
         if (programs.size() == 2) {
             line.addAll(
                     List.of("-", verdict(results.getFirst(), results.getFirst().value())));
@@ -101,26 +101,26 @@ public final class Table {
 
     /** Returns NaN if the subject has no such result or rejected the request. */
     private double value(String name, String program) {
-        Measurement figure = rows.getOrDefault(name, Map.of()).get(program);
-        return figure == null || figure.refusal() != 0 ? Double.NaN : figure.value();
+        Measurement metric = rows.getOrDefault(name, Map.of()).get(program);
+        return metric == null || metric.rejection() != 0 ? Double.NaN : metric.value();
     }
 
-    private static String verdict(Measurement figure, double ratio) {
-        double budget = figure.budget();
+    private static String verdict(Measurement metric, double ratio) {
+        double budget = metric.budget();
         if (Double.isNaN(budget)) {
             return "";
         }
-        String bound = String.format(Locale.ROOT, (figure.atLeast() ? ">=" : "<=") + " %.2f", budget);
+        String bound = String.format(Locale.ROOT, (metric.atLeast() ? ">=" : "<=") + " %.2f", budget);
         if (!Double.isFinite(ratio)) {
             return bound;
         }
-        boolean met = figure.atLeast() ? ratio >= budget : ratio <= budget;
-        return bound + (met ? " met" : figure.atLeast() ? " BELOW" : " OVER");
+        boolean met = metric.atLeast() ? ratio >= budget : ratio <= budget;
+        return bound + (met ? " met" : metric.atLeast() ? " BELOW" : " OVER");
     }
 
-    private static String cell(Measurement figure) {
-        String value = Double.isNaN(figure.value()) ? "-" : number(figure.value());
-        return figure.refusal() == 0 ? value : "rejected (" + figure.refusal() + ") " + value;
+    private static String cell(Measurement metric) {
+        String value = Double.isNaN(metric.value()) ? "-" : number(metric.value());
+        return metric.rejection() == 0 ? value : "rejected (" + metric.rejection() + ") " + value;
     }
 
     private static String number(double value) {

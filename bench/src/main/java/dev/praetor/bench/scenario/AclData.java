@@ -15,7 +15,7 @@ final class AclData {
     private AclData() {}
 
     /** Creates policies numbered from 0 to {@code count - 1}. */
-    static void makePolicies(SimpleClient client, int count) throws IOException {
+    static void createPolicies(SimpleClient client, int count) throws IOException {
         for (int policy = 0; policy < count; policy++) {
             String rules = rules(policy).replace("\"", "\\\"").replace("\n", "\\n");
             client.mustCall(Requests.put(
@@ -57,7 +57,7 @@ final class AclData {
     /** Creates a token with 20 policies and adds it to each request. */
     static List<byte[]> byOneToken(SimpleClient client, List<byte[]> requests) throws IOException {
         int policies = 20;
-        makePolicies(client, policies);
+        createPolicies(client, policies);
         client.mustCall(creation(0, IntStream.range(0, policies)));
         List<byte[]> guarded = new ArrayList<>();
         for (byte[] request : requests) {

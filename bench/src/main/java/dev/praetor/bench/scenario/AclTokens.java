@@ -21,12 +21,12 @@ record AclTokens(String name, int tokens) implements Scenario {
     @Override
     public List<Measurement> run(Target target) throws IOException {
         try (SimpleClient client = new SimpleClient(target.address())) {
-            AclData.makePolicies(client, POLICIES);
+            AclData.createPolicies(client, POLICIES);
             for (int key = 0; key < POLICIES; key++) {
                 client.mustCall(Requests.put(key(key), "value"));
             }
             Costly.warmUp(target);
-            ProcessUse memory = ProcessUse.of(target);
+            ResourceUsage memory = ResourceUsage.of(target);
             List<Measurement> results = new ArrayList<>();
             measure(results, target, "created", () -> Bulk.send(target, tokens, AclTokens::creation));
             results.add(new Measurement(name + ": memory per token, created", "B", memory.grownBytes() / tokens));
@@ -42,10 +42,10 @@ record AclTokens(String name, int tokens) implements Scenario {
     }
 
     private void measure(List<Measurement> results, Target target, String what, Step step) throws IOException {
-        ProcessUse use = ProcessUse.of(target);
-        long began = System.nanoTime();
+        ResourceUsage use = ResourceUsage.of(target);
+        long started = System.nanoTime();
         step.run();
-        results.add(new Measurement(name + ": " + what, "s", (System.nanoTime() - began) / 1e9));
+        results.add(new Measurement(name + ": " + what, "s", (System.nanoTime() - started) / 1e9));
         results.add(new Measurement(name + ": " + what + ", CPU per token", "us", use.cpuMicros() / tokens));
     }
 

@@ -2,7 +2,7 @@ package dev.praetor.bench.scenario;
 
 import dev.praetor.bench.load.Latencies;
 import dev.praetor.bench.load.LoadClient;
-import dev.praetor.bench.load.RefusedException;
+import dev.praetor.bench.load.RequestRejectedException;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -20,12 +20,12 @@ final class Bulk {
      * Returns once every request has a response.
      *
      * @param request builds a request from its zero-based number
-     * @throws RefusedException if a request fails; the remaining requests are not sent
+     * @throws RequestRejectedException if a request fails; the remaining requests are not sent
      */
     static void send(Target target, int count, IntFunction<byte[]> request) throws IOException {
         int[] sent = new int[1];
         int[] answered = new int[1];
-        int[] refusal = new int[1];
+        int[] rejection = new int[1];
         try (LoadClient load = new LoadClient(new Latencies())) {
             load.open(target.address(), Math.min(CLIENTS, count), 100);
             for (int client = 0; client < load.connections(); client++) {
@@ -36,14 +36,14 @@ final class Bulk {
                     (client, status, index) -> {
                         answered[0]++;
                         if (status != 200) {
-                            refusal[0] = status;
+                            rejection[0] = status;
                         }
-                        return refusal[0] == 0 && sent[0] < count ? request.apply(sent[0]++) : null;
+                        return rejection[0] == 0 && sent[0] < count ? request.apply(sent[0]++) : null;
                     },
-                    () -> refusal[0] != 0 || answered[0] == count);
+                    () -> rejection[0] != 0 || answered[0] == count);
         }
-        if (refusal[0] != 0) {
-            throw new RefusedException(refusal[0], "after " + answered[0] + " of " + count + " requests");
+        if (rejection[0] != 0) {
+            throw new RequestRejectedException(rejection[0], "after " + answered[0] + " of " + count + " requests");
         }
         if (answered[0] < count) {
             throw new IOException(answered[0] + " of " + count + " requests completed within 30 minutes");

@@ -63,9 +63,9 @@ record Checks(String name, int services, Duration time) implements Scenario {
         Optional<ProcessMetrics> process = target.process();
         long cpuBefore = process.isPresent() ? process.get().cpuMicros() : 0;
         long checksBefore = checked.looks();
-        long began = System.nanoTime();
+        long started = System.nanoTime();
         pause(time);
-        double seconds = (System.nanoTime() - began) / 1e9;
+        double seconds = (System.nanoTime() - started) / 1e9;
         double cpu = process.isPresent() ? process.get().cpuMicros() - cpuBefore : Double.NaN;
         return List.of(
                 new Measurement(name + ": CPU", "ms/s", cpu / 1e3 / seconds),

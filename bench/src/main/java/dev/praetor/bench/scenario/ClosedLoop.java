@@ -67,12 +67,12 @@ public record ClosedLoop(
             failures[0] = 0;
             Optional<ProcessMetrics> process = target.process();
             long cpuBefore = process.isPresent() ? process.get().cpuMicros() : 0;
-            long began = System.nanoTime();
+            long started = System.nanoTime();
             load.run(
-                    began + size.time().toNanos(),
+                    started + size.time().toNanos(),
                     (c, status, index) -> count(status, failures, sent, requests),
                     () -> false);
-            double seconds = (System.nanoTime() - began) / 1e9;
+            double seconds = (System.nanoTime() - started) / 1e9;
             double cpu = process.isPresent() ? process.get().cpuMicros() - cpuBefore : Double.NaN;
             List<Measurement> results = new ArrayList<>();
             results.add(new Measurement(name + ": CPU per request", "us", cpu / latencies.count(), budget));

@@ -28,16 +28,16 @@ record ColdWrites(String name, int clients, List<byte[]> requests) implements Sc
         List<Measurement> results = new ArrayList<>();
         try (LoadClient load = new LoadClient(latencies)) {
             load.open(target.address(), clients, 100);
-            long began = System.nanoTime();
+            long started = System.nanoTime();
             for (int client = 0; client < clients; client++) {
                 load.send(client, next(sent));
             }
             int start = 0;
             for (int end : ENDS) {
                 latencies.clear();
-                ProcessUse use = ProcessUse.of(target);
+                ResourceUsage use = ResourceUsage.of(target);
                 load.run(
-                        began + TimeUnit.SECONDS.toNanos(end),
+                        started + TimeUnit.SECONDS.toNanos(end),
                         (client, status, index) -> {
                             failures[0] += status == 200 ? 0 : 1;
                             return next(sent);

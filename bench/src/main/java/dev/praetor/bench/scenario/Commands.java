@@ -63,9 +63,9 @@ public final class Commands {
         ProcessBuilder builder =
                 new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
         builder.environment().put("CONSUL_HTTP_ADDR", agent.getAddress().getHostAddress() + ":" + agent.getPort());
-        long began = System.nanoTime();
+        long started = System.nanoTime();
         int status = builder.start().waitFor();
-        double millis = (System.nanoTime() - began) / 1e6;
+        double millis = (System.nanoTime() - started) / 1e6;
         if (status != 0) {
             throw new IOException(command + " exited with status " + status);
         }

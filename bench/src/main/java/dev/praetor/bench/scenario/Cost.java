@@ -11,11 +11,11 @@ package dev.praetor.bench.scenario;
 record Cost(double nanos, double cpuMicros, double bytes, int status) {
 
     /** Returns whether the server processed the request (200 or 404) instead of rejecting it. */
-    boolean answered() {
-        return answered(status);
+    boolean responded() {
+        return responded(status);
     }
 
-    static boolean answered(int status) {
+    static boolean responded(int status) {
         return status == 200 || status == 404;
     }
 }

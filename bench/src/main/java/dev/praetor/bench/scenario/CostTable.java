@@ -23,24 +23,24 @@ record CostTable(String name, int small, int large, String unit) {
 
     List<Measurement> memory(Cost ofSmall, Cost ofLarge) {
         return List.of(
-                figure("memory", "MB", small, ofSmall, ofSmall.bytes() / 1e6),
-                figure("memory", "MB", large, ofLarge, ofLarge.bytes() / 1e6));
+                measurement("memory", "MB", small, ofSmall, ofSmall.bytes() / 1e6),
+                measurement("memory", "MB", large, ofLarge, ofLarge.bytes() / 1e6));
     }
 
     private void addGrowing(
             List<Measurement> results, String what, Cost ofSmall, Cost ofLarge, ToDoubleFunction<Cost> microseconds) {
         double before = microseconds.applyAsDouble(ofSmall);
         double after = microseconds.applyAsDouble(ofLarge);
-        results.add(figure(what, "us", small, ofSmall, before));
-        results.add(figure(what, "us", large, ofLarge, after));
+        results.add(measurement(what, "us", small, ofSmall, before));
+        results.add(measurement(what, "us", large, ofLarge, after));
         // The cost of a rejection is not comparable to that of a response.
-        double growth = ofSmall.answered() && ofLarge.answered() ? after / before : Double.NaN;
+        double growth = ofSmall.responded() && ofLarge.responded() ? after / before : Double.NaN;
         results.add(new Measurement(name + ": " + what + ", growth", "x", growth));
     }
 
-    private Measurement figure(String what, String measure, int size, Cost cost, double value) {
+    private Measurement measurement(String what, String measure, int size, Cost cost, double value) {
         String row = String.format(Locale.ROOT, "%s: %s, %,d %s", name, what, size, unit);
-        Measurement figure = new Measurement(row, measure, value);
-        return cost.answered() ? figure : figure.refused(cost.status());
+        Measurement metric = new Measurement(row, measure, value);
+        return cost.responded() ? metric : metric.rejected(cost.status());
     }
 }

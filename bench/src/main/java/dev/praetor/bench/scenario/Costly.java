@@ -18,7 +18,7 @@ import java.util.List;
 record Costly(String name, int usual, String unit, Load load, Subject subject) implements Scenario {
 
     /** Enough requests for the heap of a garbage-collected process to level off. */
-    private static final Tries HARMLESS = new Tries(40_000, Duration.ZERO);
+    private static final Trials HARMLESS = new Trials(40_000, Duration.ZERO);
 
     /** The workload to measure. */
     @FunctionalInterface
@@ -34,7 +34,7 @@ record Costly(String name, int usual, String unit, Load load, Subject subject) i
 
     /** Sends requests until memory use levels off. */
     static void warmUp(Target target) throws IOException {
-        HARMLESS.measure(target, number -> UnseenNames.request(number % 2));
+        HARMLESS.measure(target, number -> UniqueNames.request(number % 2));
     }
 
     /**

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /** Small requests that make a careless server recurse deeply, allocate much more than their size, or keep memory afterwards. */
 final class CostlyInputs {
 
-    private static final int FEWEST_TRIES = 5;
+    private static final int MIN_TRIALS = 5;
     private static final int TREE_READS = 64;
     private static final int INTENTIONS = 50;
 
@@ -124,6 +124,6 @@ final class CostlyInputs {
     }
 
     private static Cost measure(Target target, Duration time, IntFunction<byte[]> request) throws IOException {
-        return new Tries(FEWEST_TRIES, time).measure(target, request);
+        return new Trials(MIN_TRIALS, time).measure(target, request);
     }
 }

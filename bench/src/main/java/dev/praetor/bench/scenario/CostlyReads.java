@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 /** Single read requests with long arguments. */
 final class CostlyReads {
 
-    private static final int FEWEST_TRIES = 5;
+    private static final int MIN_TRIALS = 5;
 
     /** Kept small so that compiling the expression dominates matching it. */
     private static final int INSTANCES = 10;
@@ -26,7 +26,7 @@ final class CostlyReads {
     /** Lists the keys under a path of this many characters, made of one-letter segments. */
     static Cost keyPath(Target target, int characters, Duration time) throws IOException {
         byte[] request = Requests.get("/v1/kv/" + "a/".repeat(characters / 2) + "?recurse");
-        return new Tries(FEWEST_TRIES, time).measure(target, number -> request);
+        return new Trials(MIN_TRIALS, time).measure(target, number -> request);
     }
 
     /** Lists a few instances with a filter whose regular expression is a word list of this many characters. */
@@ -37,7 +37,7 @@ final class CostlyReads {
         String filter = "ServiceID matches \"" + words(characters) + "\"";
         byte[] request = Requests.get(
                 "/v1/catalog/service/bench-filtered?filter=" + URLEncoder.encode(filter, StandardCharsets.UTF_8));
-        return new Tries(FEWEST_TRIES, time).measure(target, number -> request);
+        return new Trials(MIN_TRIALS, time).measure(target, number -> request);
     }
 
     /** Returns nine-letter words separated by {@code |}. */

@@ -40,10 +40,10 @@ public record DnsLookups(String name, int underWay, Load size, double budget, Pr
         try (DnsLoad load = new DnsLoad(target.dnsAddress(), SOCKETS, query, latencies)) {
             load.closedLoop(underWay, System.nanoTime() + size.warmUp().toNanos());
             load.clear();
-            ProcessUse use = ProcessUse.of(target);
-            long began = System.nanoTime();
-            load.closedLoop(underWay, began + size.time().toNanos());
-            double rate = latencies.count() / ((System.nanoTime() - began) / 1e9);
+            ResourceUsage use = ResourceUsage.of(target);
+            long started = System.nanoTime();
+            load.closedLoop(underWay, started + size.time().toNanos());
+            double rate = latencies.count() / ((System.nanoTime() - started) / 1e9);
             results.add(
                     new Measurement(name + ": CPU per response", "us", use.cpuMicros() / latencies.count(), budget));
             results.add(new Measurement(name + ": rate", "1/s", rate));

@@ -41,7 +41,7 @@ public record Dnsperf(String name, int instances, int underWay, Load size, doubl
         try {
             Files.writeString(queries, "bench-dns.service.consul SRV\n");
             measure(target, queries, size.warmUp());
-            ProcessUse use = ProcessUse.of(target);
+            ResourceUsage use = ResourceUsage.of(target);
             String printed = measure(target, queries, size.time());
             double completed = number(COMPLETED, printed);
             List<Measurement> results = new ArrayList<>();

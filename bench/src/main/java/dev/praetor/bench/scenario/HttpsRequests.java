@@ -1,8 +1,8 @@
 package dev.praetor.bench.scenario;
 
+import dev.praetor.bench.load.Https;
 import dev.praetor.bench.load.HttpsLoad;
 import dev.praetor.bench.report.Measurement;
-import dev.praetor.bench.subject.Https;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.util.List;
@@ -22,15 +22,15 @@ public record HttpsRequests(String name, Https.Access access, boolean kept, int 
     public List<Measurement> run(Target target) throws IOException {
         try (HttpsLoad load = new HttpsLoad(target.https().orElseThrow(), kept, clients)) {
             load.await(size.warmUp());
-            ProcessUse use = ProcessUse.of(target);
-            long before = load.answers();
-            long began = System.nanoTime();
+            ResourceUsage use = ResourceUsage.of(target);
+            long before = load.responses();
+            long started = System.nanoTime();
             load.await(size.time());
-            long answers = load.answers() - before;
-            double seconds = (System.nanoTime() - began) / 1e9;
+            long responses = load.responses() - before;
+            double seconds = (System.nanoTime() - started) / 1e9;
             return List.of(
-                    new Measurement(name + ": CPU per request", "us", use.cpuMicros() / answers, budget),
-                    new Measurement(name + ": rate", "1/s", answers / seconds));
+                    new Measurement(name + ": CPU per request", "us", use.cpuMicros() / responses, budget),
+                    new Measurement(name + ": rate", "1/s", responses / seconds));
         }
     }
 }

@@ -26,17 +26,17 @@ record ManyKeys(String name, int keys) implements Scenario {
     public List<Measurement> run(Target target) throws IOException {
         Optional<ProcessMetrics> process = target.process();
         long before = process.isPresent() ? process.get().residentBytes() : 0;
-        long began = System.nanoTime();
+        long started = System.nanoTime();
         Bulk.send(target, keys / PER_TRANSACTION, ManyKeys::transaction);
-        double written = (System.nanoTime() - began) / 1e9;
+        double written = (System.nanoTime() - started) / 1e9;
         double bytes = process.isPresent() ? process.get().residentBytes() - before : Double.NaN;
         try (SimpleClient client = new SimpleClient(target.address())) {
-            began = System.nanoTime();
+            started = System.nanoTime();
             byte[] snapshot = client.download(Requests.get("/v1/snapshot"));
-            double saved = (System.nanoTime() - began) / 1e9;
-            began = System.nanoTime();
+            double saved = (System.nanoTime() - started) / 1e9;
+            started = System.nanoTime();
             client.mustCall(Requests.put("/v1/snapshot", snapshot));
-            double restored = (System.nanoTime() - began) / 1e9;
+            double restored = (System.nanoTime() - started) / 1e9;
             SimpleClient.Result last = client.mustCall(Requests.get(path(keys - 1) + "?raw"));
             if (last.body().isEmpty()) {
                 throw new IOException(name + ": the last key is missing after the restore");

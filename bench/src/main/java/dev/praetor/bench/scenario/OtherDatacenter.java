@@ -32,10 +32,10 @@ record OtherDatacenter(Scenario scenario) implements Scenario {
 
     /** Waits until writes forwarded to the other datacenter succeed. */
     private void awaitWritable(Target target) throws IOException {
-        long began = System.nanoTime();
+        long started = System.nanoTime();
         try (SimpleClient client = new SimpleClient(target.address())) {
             while (client.call(Requests.put("/v1/kv/bench/probe?dc=dc2", "x")).status() != 200) {
-                if (System.nanoTime() - began > LIMIT_NANOS) {
+                if (System.nanoTime() - started > LIMIT_NANOS) {
                     throw new IOException(name() + ": the other datacenter did not accept a write within a minute");
                 }
                 Pause.ofMillis(50);

@@ -9,8 +9,8 @@ import java.time.Duration;
 /** Repeatedly changes the port of one service on an agent that has many others. Not thread-safe. */
 final class Registrations implements Costly.Subject {
 
-    private static final int FEWEST_TRIES = 5;
-    private static final Tries SETTLING = new Tries(FEWEST_TRIES, Duration.ofSeconds(2));
+    private static final int MIN_TRIALS = 5;
+    private static final Trials SETTLING = new Trials(MIN_TRIALS, Duration.ofSeconds(2));
 
     private int others;
 
@@ -26,7 +26,7 @@ final class Registrations implements Costly.Subject {
         }
         // Let anti-entropy finish syncing the other services, so that it is not measured.
         SETTLING.measure(target, Registrations::change);
-        return new Tries(FEWEST_TRIES, time).measure(target, Registrations::change);
+        return new Trials(MIN_TRIALS, time).measure(target, Registrations::change);
     }
 
     private static byte[] change(int number) {

@@ -25,18 +25,18 @@ record Replication(String name, int tokens, int entries) implements Scenario {
     @Override
     public List<Measurement> run(Target target) throws IOException {
         try (SimpleClient client = new SimpleClient(target.address())) {
-            AclData.makePolicies(client, POLICIES);
+            AclData.createPolicies(client, POLICIES);
         }
         Bulk.send(target, tokens, token -> AclData.creation(token, IntStream.of(token % POLICIES)));
         Bulk.send(target, entries, Replication::entry);
-        ProcessUse use = ProcessUse.of(target);
-        long began = System.nanoTime();
+        ResourceUsage use = ResourceUsage.of(target);
+        long started = System.nanoTime();
         Target secondary = target.joinedDatacenter().orElseThrow();
         try (SimpleClient client = new SimpleClient(secondary.address())) {
             double tokensReplicated = 0;
             double entriesReplicated = 0;
             while (tokensReplicated == 0 || entriesReplicated == 0) {
-                double seconds = (System.nanoTime() - began) / 1e9;
+                double seconds = (System.nanoTime() - started) / 1e9;
                 if (seconds > LIMIT_SECONDS) {
                     throw new IOException(name + ": replication did not finish within 10 minutes");
                 }

@@ -1,7 +1,7 @@
 package dev.praetor.bench.scenario;
 
+import dev.praetor.bench.load.Https;
 import dev.praetor.bench.report.Measurement;
-import dev.praetor.bench.subject.Https;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.util.List;
@@ -28,7 +28,7 @@ public interface Scenario {
     /**
      * Runs the benchmark.
      *
-     * @throws dev.praetor.bench.load.RefusedException if the agent rejects a required request
+     * @throws dev.praetor.bench.load.RequestRejectedException if the agent rejects a required request
      */
     List<Measurement> run(Target target) throws IOException;
 }

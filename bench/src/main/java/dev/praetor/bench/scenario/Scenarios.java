@@ -1,10 +1,10 @@
 package dev.praetor.bench.scenario;
 
 import dev.praetor.bench.load.DnsQueries;
+import dev.praetor.bench.load.Https;
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
 import dev.praetor.bench.report.Comparison;
-import dev.praetor.bench.subject.Https;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ public final class Scenarios {
                 new WithAcls(
                         new Costly("costly/explain-segment", 200, "characters", load, CostlyInputs::explainSegment)),
                 new Costly("costly/stream-names", 200, "characters", load, StreamNames::measure),
-                new Costly("costly/unseen-names", 1_000, "requests", load, new UnseenNames()));
+                new Costly("costly/unseen-names", 1_000, "requests", load, new UniqueNames()));
     }
 
     /** Returns the budgets for relative overhead, such as with and without ACLs, or many tokens against one. */

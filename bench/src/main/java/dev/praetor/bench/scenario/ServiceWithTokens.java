@@ -17,7 +17,7 @@ record ServiceWithTokens(int tokens) implements Watchers.Subject {
     @Override
     public void prepare(SimpleClient client) throws IOException {
         CatalogData.register(client, SERVICE, 10);
-        AclData.makePolicies(client, tokens);
+        AclData.createPolicies(client, tokens);
         for (int token = 0; token < tokens; token++) {
             client.mustCall(AclData.creation(token, IntStream.of(token)));
         }

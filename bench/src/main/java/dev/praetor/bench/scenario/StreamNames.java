@@ -27,7 +27,7 @@ final class StreamNames {
         }
         LongStream.Builder times = LongStream.builder();
         boolean served = true;
-        ProcessUse use = ProcessUse.of(target);
+        ResourceUsage use = ResourceUsage.of(target);
         for (int number = 0; number < CONNECTIONS; number++) {
             long start = System.nanoTime();
             served &= subscribe(server, String.valueOf(start) + "s".repeat(characters), start);

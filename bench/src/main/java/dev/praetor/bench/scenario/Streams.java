@@ -39,7 +39,7 @@ record Streams(String name, int streams, int warmUpRounds, int rounds, double cp
         List<StreamClient> clients = new ArrayList<>();
         try (SimpleClient writer = new SimpleClient(target.address())) {
             CatalogData.register(writer, SERVICE, INSTANCES);
-            ProcessUse before = ProcessUse.of(target);
+            ResourceUsage before = ResourceUsage.of(target);
             for (int opened = 0; opened < streams; opened += STREAMS_PER_CONNECTION) {
                 clients.add(
                         new StreamClient(server, SERVICE, Math.min(STREAMS_PER_CONNECTION, streams - opened), events));
@@ -50,7 +50,7 @@ record Streams(String name, int streams, int warmUpRounds, int rounds, double cp
             for (int round = 0; round < warmUpRounds; round++) {
                 flap(writer, clients, events, round);
             }
-            ProcessUse use = ProcessUse.of(target);
+            ResourceUsage use = ResourceUsage.of(target);
             long[] slowest = new long[rounds];
             for (int round = 0; round < rounds; round++) {
                 slowest[round] = flap(writer, clients, events, warmUpRounds + round);
@@ -71,21 +71,21 @@ record Streams(String name, int streams, int warmUpRounds, int rounds, double cp
 
     private long flap(SimpleClient writer, List<StreamClient> clients, LongAdder events, int round) throws IOException {
         long before = events.sum();
-        long began = System.nanoTime();
+        long started = System.nanoTime();
         writer.mustCall(CatalogData.registration(SERVICE, 7, round % 2 == 0 ? "critical" : "passing"));
         await(clients, () -> events.sum() >= before + streams);
-        return System.nanoTime() - began;
+        return System.nanoTime() - started;
     }
 
     private void await(List<StreamClient> clients, BooleanSupplier done) throws IOException {
-        long began = System.nanoTime();
+        long started = System.nanoTime();
         while (!done.getAsBoolean()) {
             for (StreamClient client : clients) {
                 if (client.failure() != null) {
                     throw new IOException(name + ": " + client.failure());
                 }
             }
-            if (System.nanoTime() - began > LIMIT.toNanos()) {
+            if (System.nanoTime() - started > LIMIT.toNanos()) {
                 throw new IOException(name + ": not all streams delivered the change within " + LIMIT);
             }
             try {

@@ -12,7 +12,7 @@ import java.util.Arrays;
 final class UnfinishedBodies {
 
     private static final int WRITES = 25;
-    private static final int FEWEST_TRIES = 5;
+    private static final int MIN_TRIALS = 5;
     private static final Duration SENDING = Duration.ofSeconds(1);
 
     private UnfinishedBodies() {}
@@ -21,8 +21,8 @@ final class UnfinishedBodies {
         byte[] whole = Requests.put("/v1/kv/bench/unfinished", new byte[bodyBytes]);
         byte[] unfinished = Arrays.copyOf(whole, whole.length - 1);
         byte[] leader = Requests.get("/v1/status/leader");
-        ProcessUse use = ProcessUse.of(target);
-        int[] refusal = new int[1];
+        ResourceUsage use = ResourceUsage.of(target);
+        int[] rejection = new int[1];
         try (LoadClient load = new LoadClient(new Latencies())) {
             load.open(target.address(), WRITES, WRITES);
             for (int write = 0; write < WRITES; write++) {
@@ -32,13 +32,16 @@ final class UnfinishedBodies {
             load.run(
                     System.nanoTime() + SENDING.toNanos(),
                     (connection, status, index) -> {
-                        refusal[0] = status;
+                        rejection[0] = status;
                         return null;
                     },
-                    () -> refusal[0] != 0);
-            Cost other = new Tries(FEWEST_TRIES, time).measure(target, number -> leader);
+                    () -> rejection[0] != 0);
+            Cost other = new Trials(MIN_TRIALS, time).measure(target, number -> leader);
             return new Cost(
-                    other.nanos(), other.cpuMicros(), use.grownBytes(), refusal[0] == 0 ? other.status() : refusal[0]);
+                    other.nanos(),
+                    other.cpuMicros(),
+                    use.grownBytes(),
+                    rejection[0] == 0 ? other.status() : rejection[0]);
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.praetor.bench.scenario;
 
 import dev.praetor.bench.load.Latencies;
 import dev.praetor.bench.load.LoadClient;
-import dev.praetor.bench.load.RefusedException;
+import dev.praetor.bench.load.RequestRejectedException;
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
 import dev.praetor.bench.report.Measurement;
@@ -83,7 +83,7 @@ public record Watchers(
     private static final class Round {
         final int watchers;
         int woken;
-        int refusal;
+        int rejection;
 
         Round(int watchers) {
             this.watchers = watchers;
@@ -106,7 +106,7 @@ public record Watchers(
 
     private byte @Nullable [] again(Round round, int watcher, int status, long index) {
         if (status != 200) {
-            round.refusal = status;
+            round.rejection = status;
             return null;
         }
         round.woken++;
@@ -120,20 +120,20 @@ public record Watchers(
 
     private long wake(LoadClient load, SimpleClient writer, Round round, int number) throws IOException {
         round.woken = 0;
-        long began = System.nanoTime();
+        long started = System.nanoTime();
         writer.mustCall(subject.write(number));
         load.run(
-                began + LIMIT.toNanos(),
+                started + LIMIT.toNanos(),
                 (c, s, i) -> again(round, c, s, i),
-                () -> round.woken >= round.watchers || round.refusal != 0);
-        if (round.refusal != 0) {
-            throw new RefusedException(round.refusal, "a watcher's query");
+                () -> round.woken >= round.watchers || round.rejection != 0);
+        if (round.rejection != 0) {
+            throw new RequestRejectedException(round.rejection, "a watcher's query");
         }
         if (round.woken < round.watchers) {
             throw new IOException(
                     name + ": " + round.woken + " of " + round.watchers + " watchers woken within " + LIMIT);
         }
-        long last = System.nanoTime() - began;
+        long last = System.nanoTime() - started;
         // Let the watchers park again before the next write.
         load.run(
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200 + watchers / 20),

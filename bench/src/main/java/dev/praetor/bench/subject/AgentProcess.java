@@ -1,5 +1,7 @@
 package dev.praetor.bench.subject;
 
+import dev.praetor.bench.load.Https;
+import dev.praetor.bench.load.HttpsFiles;
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
 import java.io.IOException;
@@ -98,7 +100,7 @@ public final class AgentProcess implements Target {
         InetAddress local = InetAddress.getLoopbackAddress();
         Https https = access == Https.Access.NONE
                 ? null
-                : new Https(new InetSocketAddress(local, ports.get(5)), HttpsFiles.make(executable, directory));
+                : new Https(new InetSocketAddress(local, ports.get(5)), HttpsFiles.create(executable, directory));
         String secured = https == null
                 ? "\"tls\": {}"
                 : https.files().configuration(access == Https.Access.CLIENTS_WITH_CERTIFICATES);

@@ -105,14 +105,14 @@ public final class Servers implements Target {
 
     /** Waits until every server accepts a write. */
     public void awaitWritable() throws IOException, InterruptedException {
-        long began = System.nanoTime();
+        long started = System.nanoTime();
         for (int number = 0; number < addresses.size(); number++) {
             while (!accepts(number)) {
                 if (!processes.get(number).isAlive()) {
                     throw new IOException("a server exited with status "
                             + processes.get(number).exitValue() + "\n" + logEnd(number));
                 }
-                if (System.nanoTime() - began > START_LIMIT_NANOS) {
+                if (System.nanoTime() - started > START_LIMIT_NANOS) {
                     throw new IOException("a server did not accept a write within two minutes\n" + logEnd(number));
                 }
                 TimeUnit.MILLISECONDS.sleep(20);
@@ -134,8 +134,8 @@ public final class Servers implements Target {
     }
 
     private int findLeader() throws IOException, InterruptedException {
-        long began = System.nanoTime();
-        while (System.nanoTime() - began < START_LIMIT_NANOS) {
+        long started = System.nanoTime();
+        while (System.nanoTime() - started < START_LIMIT_NANOS) {
             for (int number = 0; number < addresses.size(); number++) {
                 int named = leaderAccordingTo(number);
                 if (named >= 0) {

@@ -1,5 +1,6 @@
 package dev.praetor.bench.subject;
 
+import dev.praetor.bench.load.Https;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -49,7 +49,7 @@ class TableTest {
     @Test
     void omitsRatioForRejectedRequest() {
         Table table = new Table(List.of("praetor", "consul"));
-        table.add("praetor", List.of(new Measurement("get", "us", 10).refused(414)));
+        table.add("praetor", List.of(new Measurement("get", "us", 10).rejected(414)));
         table.add("consul", List.of(new Measurement("get", "us", 40)));
 
         assertThat(print(table)).isEqualTo("""
@@ -63,7 +63,8 @@ class TableTest {
         Table table = new Table(List.of("praetor", "consul"));
         table.add("praetor", List.of(new Measurement("get", "us", 10), new Measurement("acl-get", "us", 15)));
         table.add(
-                "consul", List.of(new Measurement("get", "us", 40), new Measurement("acl-get", "us", 40).refused(403)));
+                "consul",
+                List.of(new Measurement("get", "us", 40), new Measurement("acl-get", "us", 40).rejected(403)));
         table.compare(new Comparison("acl-get, times get", "acl-get", "get", 1.2));
         table.compare(new Comparison("acl-put, times put", "acl-put", "put", 1.2));
 

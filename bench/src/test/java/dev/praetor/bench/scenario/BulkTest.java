@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.praetor.bench.load.RefusedException;
+import dev.praetor.bench.load.RequestRejectedException;
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.subject.Target;
 import java.net.InetAddress;
@@ -52,7 +52,7 @@ class BulkTest {
     void stopsAtFirstRejection() {
         assertThatThrownBy(() -> Bulk.send(new Target.Remote(server.getAddress()), 1_000, BulkTest::request))
                 .isInstanceOfSatisfying(
-                        RefusedException.class,
+                        RequestRejectedException.class,
                         refused -> assertThat(refused.status()).isEqualTo(403));
         assertThat(tokens).hasSizeLessThan(1_000);
     }

@@ -26,16 +26,16 @@ class CostTableTest {
 
     @Test
     void omitsGrowthForRejectedRequest() {
-        Cost answer = new Cost(2_000, 1, 3e6, 200);
-        Cost refusal = new Cost(1_000, 1, 0, 413);
+        Cost response = new Cost(2_000, 1, 3e6, 200);
+        Cost rejection = new Cost(1_000, 1, 0, 413);
 
-        assertThat(TABLE.times(answer, refusal))
+        assertThat(TABLE.times(response, rejection))
                 .contains(
-                        new Measurement("list: time, 50 keys", "us", 1).refused(413),
+                        new Measurement("list: time, 50 keys", "us", 1).rejected(413),
                         new Measurement("list: time, growth", "x", Double.NaN));
-        assertThat(TABLE.memory(answer, refusal))
+        assertThat(TABLE.memory(response, rejection))
                 .containsExactly(
                         new Measurement("list: memory, 5 keys", "MB", 3),
-                        new Measurement("list: memory, 50 keys", "MB", 0).refused(413));
+                        new Measurement("list: memory, 50 keys", "MB", 0).rejected(413));
     }
 }

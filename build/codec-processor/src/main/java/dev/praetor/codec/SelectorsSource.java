@@ -41,8 +41,8 @@ final class SelectorsSource {
                             case "STRING" -> "TEXT";
                             case "BOOL", "INT", "INT64", "UINT64" -> scalar.codec();
                             default ->
-                                throw new IllegalArgumentException(
-                                        "no filter can select a " + scalar.goType() + ": mark it @NotFilterable");
+                                throw new IllegalArgumentException("filter expressions cannot select a "
+                                        + scalar.goType() + ": mark it @NotFilterable");
                         };
         };
     }

@@ -42,8 +42,8 @@ final class StructReader {
                 Boolean.parseBoolean(text(record, TypeNames.GO_STRUCT, "lenient")),
                 Boolean.parseBoolean(text(record, TypeNames.GO_STRUCT, "ownDecoder")),
                 mirror(record, TypeNames.FILTERABLE) != null,
-                texts(record, TypeNames.GO_STRUCT, "nilFields"),
-                texts(record, TypeNames.GO_STRUCT, "droppedKeys"),
+                strings(record, TypeNames.GO_STRUCT, "nilFields"),
+                strings(record, TypeNames.GO_STRUCT, "droppedKeys"),
                 components(record, "", "", ""));
     }
 
@@ -87,7 +87,7 @@ final class StructReader {
                 embeddedIn,
                 goName,
                 textOr(component, TypeNames.JSON_NAME, goName),
-                texts(component, TypeNames.ALIAS, "value"),
+                strings(component, TypeNames.ALIAS, "value"),
                 addition,
                 mirror(component, TypeNames.OMIT_EMPTY) != null,
                 mirror(component, TypeNames.JSON_ONLY) != null,
@@ -200,14 +200,14 @@ final class StructReader {
         return value == null ? otherwise : value.getValue().toString();
     }
 
-    private List<String> texts(AnnotatedConstruct of, String annotation, String member) {
+    private List<String> strings(AnnotatedConstruct of, String annotation, String member) {
         AnnotationValue value = value(of, annotation, member);
-        List<String> texts = new ArrayList<>();
+        List<String> strings = new ArrayList<>();
         if (value != null && value.getValue() instanceof List<?> list) {
             for (Object item : list) {
-                texts.add(((AnnotationValue) item).getValue().toString());
+                strings.add(((AnnotationValue) item).getValue().toString());
             }
         }
-        return texts;
+        return strings;
     }
 }

@@ -2,12 +2,12 @@ package dev.praetor.cli.client;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.proxy.ProxySettings;
-import dev.praetor.base.text.SavedText;
+import dev.praetor.base.text.TextDecoder;
 import dev.praetor.base.text.TextException;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.LogLine;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -74,7 +74,7 @@ public final class ClientFlags {
     }
 
     /** Creates a client without a token, for logging in. The configured token may be stale or may not exist yet. */
-    public ConsulClient connectAsNobody(Terminal terminal) throws ClientException {
+    public ConsulClient connectAnonymously(Terminal terminal) throws ClientException {
         return connect(terminal, "");
     }
 
@@ -140,7 +140,7 @@ public final class ClientFlags {
     private static String read(String file) throws ClientException {
         String start = "Error loading token file " + file + " : open " + file + ": ";
         try {
-            return new String(SavedText.read(Path.of(file)), StandardCharsets.UTF_8).strip();
+            return new String(TextDecoder.read(Path.of(file)), StandardCharsets.UTF_8).strip();
         } catch (TextException e) {
             throw new ClientException("Error loading token file " + file + " : " + e.text());
         } catch (NoSuchFileException e) {

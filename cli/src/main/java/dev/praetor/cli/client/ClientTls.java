@@ -3,7 +3,7 @@ package dev.praetor.cli.client;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.ServerName;
 import dev.praetor.base.tls.ServerTrust;
-import dev.praetor.base.tls.SystemAuthorities;
+import dev.praetor.base.tls.SystemCas;
 import dev.praetor.base.tls.TlsContexts;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.base.tls.TrustAll;
@@ -55,7 +55,7 @@ final class ClientTls {
         String name = serverName.isEmpty() ? host : serverName;
         SSLSocket socket = (SSLSocket) context().getSocketFactory().createSocket(plain, name, port, true);
         SSLParameters parameters = socket.getSSLParameters();
-        ServerName.ask(parameters, name, verify);
+        ServerName.call(parameters, name, verify);
         socket.setSSLParameters(parameters);
         socket.setSoTimeout(HANDSHAKE_MILLIS);
         try {
@@ -82,9 +82,7 @@ final class ClientTls {
         if (trust == null) {
             trust = verify
                     ? ServerTrust.of(
-                            trusted == null
-                                    ? SystemAuthorities.of(System.getenv()).load()
-                                    : trusted)
+                            trusted == null ? SystemCas.of(System.getenv()).load() : trusted)
                     : new TrustAll();
         }
         return trust;

@@ -1,8 +1,8 @@
 package dev.praetor.cli.client;
 
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.flag.FlagException;
 import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,17 +19,17 @@ public final class CommandSetup {
         try {
             return flags.parse(arguments);
         } catch (FlagException e) {
-            e.tell(flags, terminal.error(), terminal.showsErrors());
+            e.print(flags, terminal.error(), terminal.showsErrors());
             return null;
         }
     }
 
     /** Like {@link #parse}, but prints the error twice, as some Consul commands do. */
-    public static @Nullable List<String> parseInsistently(List<String> arguments, FlagSet flags, Terminal terminal) {
+    public static @Nullable List<String> parseOrThrow(List<String> arguments, FlagSet flags, Terminal terminal) {
         try {
             return flags.parse(arguments);
         } catch (FlagException e) {
-            e.tell(flags, terminal.error());
+            e.print(flags, terminal.error());
             if (!e.isHelp()) {
                 terminal.error().println("Failed to parse args: " + e.getMessage());
             }

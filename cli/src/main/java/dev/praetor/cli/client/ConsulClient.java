@@ -139,7 +139,7 @@ public final class ConsulClient {
         StringBuilder head = new StringBuilder(256);
         head.append(method)
                 .append(' ')
-                .append(route.asked(path))
+                .append(route.requested(path))
                 .append(" HTTP/1.1\r\nHost: ")
                 .append(address.authority());
         head.append("\r\nUser-Agent: praetor\r\nConnection: close\r\n").append(route.proxyHeader());

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Opens connections to the agent, through a proxy and with TLS if configured. Thread-safe. */
 final class Route {
 
-    private static final int HIGHEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private final Address address;
     private final ClientTls tls;
@@ -42,7 +42,7 @@ final class Route {
     }
 
     /** Returns the request target: the path, or the absolute URL if the request goes to an HTTP proxy. */
-    String asked(String path) throws ClientException {
+    String requested(String path) throws ClientException {
         return needsAbsoluteUrl(proxy()) ? address.origin() + path : path;
     }
 
@@ -64,7 +64,7 @@ final class Route {
         if (address.authority().isEmpty()) {
             throw new ClientException("http: no Host in request URL");
         }
-        if (address.port() > HIGHEST_PORT) {
+        if (address.port() > MAX_PORT) {
             throw new ClientException("dial tcp: address " + address.port() + ": invalid port");
         }
         if (address.scheme().equals("unix")) {

@@ -1,8 +1,8 @@
 package dev.praetor.cli.client;
 
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.terminal.Terminal;
 
 /** The datacenter, namespace, partition and {@code -stale} flags, which become query parameters. */
 public final class ScopeFlags {
@@ -64,11 +64,11 @@ public final class ScopeFlags {
         if (stale.get()) {
             target.with("stale", "");
         }
-        return place(target, terminal);
+        return applyScope(target, terminal);
     }
 
     /** Adds the datacenter, namespace and partition to a request, but not {@code -stale}. */
-    public Target place(Target target, Terminal terminal) {
+    public Target applyScope(Target target, Terminal terminal) {
         datacenter(target);
         String ns = namespace.get().isEmpty() ? terminal.variable("CONSUL_NAMESPACE") : namespace.get();
         if (!ns.isEmpty()) {

@@ -18,18 +18,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * TLS settings from flags and environment variables. Any string may be empty.
  *
- * @param authorityFile a PEM file of CA certificates
- * @param authorityPath a directory of such files, used if there is no {@code authorityFile}
+ * @param caFile a PEM file of CA certificates
+ * @param caPath a directory of such files, used if there is no {@code caFile}
  * @param serverName overrides the host name for SNI and verification
  * @param verify whether to verify the agent's certificate
  */
 record TlsSettings(
-        String authorityFile,
-        String authorityPath,
-        String certificateFile,
-        String keyFile,
-        String serverName,
-        boolean verify) {
+        String caFile, String caPath, String certificateFile, String keyFile, String serverName, boolean verify) {
 
     /**
      * Loads the certificate and key files.
@@ -62,10 +57,10 @@ record TlsSettings(
 
     /** Returns the configured CA certificates, or null if none are configured. */
     private @Nullable List<X509Certificate> trusted() throws ClientException {
-        if (!authorityFile.isEmpty()) {
-            return readCaFile(authorityFile, "Error loading CA File: ");
+        if (!caFile.isEmpty()) {
+            return readCaFile(caFile, "Error loading CA File: ");
         }
-        return authorityPath.isEmpty() ? null : readCaDirectory(authorityPath);
+        return caPath.isEmpty() ? null : readCaDirectory(caPath);
     }
 
     private static List<X509Certificate> readCaFile(String file, String context) throws ClientException {

@@ -1,14 +1,13 @@
 package dev.praetor.cli.command;
 
 import dev.praetor.agent.config.ConfigSources;
-import dev.praetor.agent.start.AgentProcess;
+import dev.praetor.agent.process.AgentProcess;
 import dev.praetor.agent.start.HostName;
 import dev.praetor.agent.start.StartException;
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.flag.FlagException;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 
 /** {@code agent}: runs an agent until it receives a stop signal. */
@@ -25,7 +24,7 @@ public final class AgentCommand implements Command {
         try {
             rest = flags.flags().parse(arguments);
         } catch (FlagException e) {
-            e.tell(flags.flags(), terminal.error());
+            e.print(flags.flags(), terminal.error());
             return e.isHelp() ? 1 : fail(terminal, "error parsing flags: " + e.getMessage());
         }
         if (!rest.isEmpty()) {

@@ -3,7 +3,7 @@ package dev.praetor.cli.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.praetor.base.go.FileErrors;
-import dev.praetor.base.text.SavedText;
+import dev.praetor.base.text.TextDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -37,13 +37,13 @@ public final class DataArgument {
 
     /**
      * Returns the argument's data as a string. Files and standard input may have a byte-order mark or be UTF-16; see
-     * {@link SavedText}.
+     * {@link TextDecoder}.
      *
      * @throws IOException with a user-facing message
      */
     public static String text(String argument, InputStream in) throws IOException {
         byte[] data = read(argument, in);
-        return new String(argument.equals("-") || argument.startsWith("@") ? SavedText.utf8(data) : data, UTF_8);
+        return new String(argument.equals("-") || argument.startsWith("@") ? TextDecoder.utf8(data) : data, UTF_8);
     }
 
     /**
@@ -53,7 +53,7 @@ public final class DataArgument {
      *     directory}
      */
     public static String textOfFile(String name) throws IOException {
-        return new String(SavedText.utf8(content(name)), UTF_8);
+        return new String(TextDecoder.utf8(content(name)), UTF_8);
     }
 
     private static byte[] file(String name) throws IOException {

@@ -1,7 +1,5 @@
 package dev.praetor.cli.command;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
@@ -11,6 +9,7 @@ import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 
 /** {@code force-leave}: marks a failed member as left. */
@@ -37,7 +36,7 @@ public final class ForceLeaveCommand implements Command {
         if (agent == null) {
             return 1;
         }
-        Target target = scope.place(new Target("/v1/agent/force-leave/", names.getFirst()), terminal);
+        Target target = scope.applyScope(new Target("/v1/agent/force-leave/", names.getFirst()), terminal);
         if (prune.get()) {
             target.with("prune", "1");
         }

@@ -1,7 +1,6 @@
 package dev.praetor.cli.command;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 
 /** A command that only groups subcommands. Run on its own, it prints its help and fails. */

@@ -1,7 +1,5 @@
 package dev.praetor.cli.command;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
@@ -11,6 +9,7 @@ import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 
 /** {@code join}: joins the agent to a cluster, with one request per address. */
@@ -38,7 +37,7 @@ public final class JoinCommand implements Command {
         }
         int joined = 0;
         for (String address : addresses) {
-            Target target = scope.place(new Target("/v1/agent/join/", address), terminal);
+            Target target = scope.applyScope(new Target("/v1/agent/join/", address), terminal);
             if (wan.get()) {
                 target.with("wan", "1");
             }

@@ -1,10 +1,9 @@
 package dev.praetor.cli.command;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;

@@ -1,8 +1,6 @@
 package dev.praetor.cli.command;
 
 import dev.praetor.base.json.JsonText;
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
@@ -12,6 +10,7 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code keyring}: manages the gossip encryption keys of all cluster members. */
 public final class KeyringCommand implements Command {
 
-    private static final long HIGHEST_RELAY_FACTOR = 5;
+    private static final long MAX_RELAY_FACTOR = 5;
 
     private final FlagSet own = new FlagSet();
     private final Setting<Boolean> list = own.bool("list", "Lists the installed keys.");
@@ -97,7 +96,7 @@ public final class KeyringCommand implements Command {
         if (requested.size() > 1) {
             return "Only a single action is allowed";
         }
-        if (relayFactor.get() < 0 || relayFactor.get() > HIGHEST_RELAY_FACTOR) {
+        if (relayFactor.get() < 0 || relayFactor.get() > MAX_RELAY_FACTOR) {
             return "Error parsing relay factor: Relay factor must be in range: [0, 5]";
         }
         if (localOnly.get() && !requested.containsKey(KeyringAction.LIST)) {

@@ -1,7 +1,5 @@
 package dev.praetor.cli.command;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
@@ -12,6 +10,7 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -96,7 +95,7 @@ public final class MaintCommand implements Command {
         Map<String, @Nullable Object> checks;
         try {
             checks = new TreeMap<>(
-                    Fields.object(agent.get(new ScopeFlags(false).place(new Target("/v1/agent/checks"), terminal))
+                    Fields.object(agent.get(new ScopeFlags(false).applyScope(new Target("/v1/agent/checks"), terminal))
                             .json()));
         } catch (ClientException e) {
             terminal.error().println("Error getting checks: " + e.getMessage());

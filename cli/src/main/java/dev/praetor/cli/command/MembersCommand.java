@@ -1,8 +1,6 @@
 package dev.praetor.cli.command;
 
 import dev.praetor.base.go.GoParseException;
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
@@ -16,6 +14,7 @@ import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.Help;
 import dev.praetor.cli.format.SplitClusterWarning;
 import dev.praetor.cli.format.Table;
+import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.filter.GoRegexp;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -47,9 +46,9 @@ public final class MembersCommand implements Command {
         if (CommandSetup.parse(arguments, own.and(client.flags()).and(scope.tenants()), terminal) == null) {
             return 1;
         }
-        GoRegexp wanted;
+        GoRegexp expected;
         try {
-            wanted = GoRegexp.compile(status.get());
+            expected = GoRegexp.compile(status.get());
         } catch (GoParseException e) {
             terminal.error().println("Failed to compile status regexp: " + e.getMessage());
             return 1;
@@ -78,7 +77,7 @@ public final class MembersCommand implements Command {
         }
         members.sort(MemberRow.ORDER);
         List<MemberRow> shown = members.stream()
-                .filter(member -> wanted.isFoundIn(member.status()))
+                .filter(member -> expected.isFoundIn(member.status()))
                 .toList();
         if (!shown.isEmpty()) {
             terminal.out().print(table(shown));

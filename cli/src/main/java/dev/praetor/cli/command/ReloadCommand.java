@@ -1,7 +1,5 @@
 package dev.praetor.cli.command;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
@@ -10,6 +8,7 @@ import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 
 /** {@code reload}: reloads the agent's configuration. */

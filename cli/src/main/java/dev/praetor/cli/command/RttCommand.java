@@ -1,8 +1,6 @@
 package dev.praetor.cli.command;
 
 import dev.praetor.base.json.JsonNumber;
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
@@ -12,6 +10,7 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.coordinate.Coordinates;
 import java.math.BigDecimal;

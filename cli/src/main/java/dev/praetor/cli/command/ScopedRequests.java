@@ -1,6 +1,5 @@
 package dev.praetor.cli.command;
 
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
@@ -9,6 +8,7 @@ import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -59,8 +59,8 @@ public final class ScopedRequests {
      *
      * @throws ClientException if the client cannot be configured; nothing is printed
      */
-    public ConsulClient connectAsNobody(Terminal terminal) throws ClientException {
-        return client.connectAsNobody(terminal);
+    public ConsulClient connectAnonymously(Terminal terminal) throws ClientException {
+        return client.connectAnonymously(terminal);
     }
 
     /**
@@ -68,7 +68,7 @@ public final class ScopedRequests {
      * as in Consul, print flag errors twice. Returns null after printing an error.
      */
     public @Nullable ConsulClient connect(List<String> arguments, Terminal terminal) {
-        return CommandSetup.parseInsistently(arguments, all(), terminal) == null
+        return CommandSetup.parseOrThrow(arguments, all(), terminal) == null
                 ? null
                 : CommandSetup.connect(client, "Error initializing client: ", terminal);
     }
@@ -84,12 +84,12 @@ public final class ScopedRequests {
 
     /** Builds a request without {@code -stale}. Many Consul commands accept that flag but never send it. */
     public Target target(String path, Terminal terminal) {
-        return place(new Target(path), terminal);
+        return applyScope(new Target(path), terminal);
     }
 
     /** Adds the datacenter and the tenant to a request. */
-    public Target place(Target target, Terminal terminal) {
-        return scope.place(target, terminal);
+    public Target applyScope(Target target, Terminal terminal) {
+        return scope.applyScope(target, terminal);
     }
 
     /** Builds a request with only the datacenter parameter. */

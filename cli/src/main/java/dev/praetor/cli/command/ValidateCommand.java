@@ -8,12 +8,11 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.start.HostName;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.agent.start.StartupDryRun;
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.flag.FlagException;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
 
@@ -33,7 +32,7 @@ public final class ValidateCommand implements Command {
         try {
             paths = own.parse(arguments);
         } catch (FlagException e) {
-            e.tell(own, terminal.error());
+            e.print(own, terminal.error());
             terminal.error().println(e.getMessage());
             return 1;
         }

@@ -3,12 +3,11 @@ package dev.praetor.cli.command;
 import dev.praetor.base.Build;
 import dev.praetor.base.Version;
 import dev.praetor.base.json.JsonText;
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 
 /** {@code version}: the first line names the compatible Consul release, which tools parse; Praetor's own version follows. */

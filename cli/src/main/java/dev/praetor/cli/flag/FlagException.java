@@ -24,8 +24,8 @@ public final class FlagException extends Exception {
     }
 
     /** Prints the error, if any, and the flag list. */
-    public void tell(FlagSet flags, PrintStream error) {
-        tell(flags, error, false);
+    public void print(FlagSet flags, PrintStream error) {
+        print(flags, error, false);
     }
 
     /**
@@ -33,7 +33,7 @@ public final class FlagException extends Exception {
      *
      * @param again whether to repeat the error after the list, which may be longer than the screen
      */
-    public void tell(FlagSet flags, PrintStream error, boolean again) {
+    public void print(FlagSet flags, PrintStream error, boolean again) {
         if (!isHelp()) {
             error.println(getMessage());
         }

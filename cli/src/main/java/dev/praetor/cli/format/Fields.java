@@ -27,7 +27,7 @@ public final class Fields {
     }
 
     /** Returns the strings in an array field, or an empty list. */
-    public static List<String> texts(Map<String, @Nullable Object> object, String name) {
+    public static List<String> strings(Map<String, @Nullable Object> object, String name) {
         return object.get(name) instanceof List<?> list
                 ? list.stream()
                         .filter(String.class::isInstance)

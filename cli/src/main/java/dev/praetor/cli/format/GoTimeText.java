@@ -41,8 +41,8 @@ public final class GoTimeText {
 
     /** Formats a time in Go's {@code RFC850} layout: {@code Saturday, 21-Nov-26 07:13:06 UTC}. */
     public static String longForm(Instant time, ZoneId local) {
-        OffsetDateTime there = time.atZone(local).toOffsetDateTime();
-        return LONG.format(there) + " " + name(there, local);
+        OffsetDateTime present = time.atZone(local).toOffsetDateTime();
+        return LONG.format(present) + " " + name(present, local);
     }
 
     private static String name(OffsetDateTime time, ZoneId local) {

@@ -33,7 +33,7 @@ public final class JsonLayout {
     }
 
     /** Creates a layout of string fields that are always printed. */
-    public static JsonLayout ofTexts(String... names) {
+    public static JsonLayout ofStrings(String... names) {
         return new JsonLayout(List.of()).with("", names);
     }
 

@@ -1,7 +1,7 @@
 package dev.praetor.cli.process;
 
 import dev.praetor.agent.start.ProcessSignal;
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.concurrent.CompletableFuture;
 
 /** Notifies a command of SIGINT and SIGTERM. */

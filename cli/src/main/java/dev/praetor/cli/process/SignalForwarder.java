@@ -1,7 +1,7 @@
 package dev.praetor.cli.process;
 
 import dev.praetor.agent.start.ProcessSignal;
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SignalForwarder {
 
-    private @Nullable ChildProgram program;
+    private @Nullable CommandProcess program;
 
     /** Starts the child process that will receive the signals. */
     public interface Start {
-        ChildProgram start() throws IOException;
+        CommandProcess start() throws IOException;
     }
 
     private SignalForwarder() {}
@@ -31,17 +31,17 @@ public final class SignalForwarder {
         SignalForwarder signals = new SignalForwarder();
         if (terminal.isProcess()) {
             ProcessSignal.handle("HUP", () -> {
-                if (!signals.handOn("HUP")) {
+                if (!signals.forward("HUP")) {
                     interruption.complete("HUP");
                 }
             });
-            ProcessSignal.handle("USR1", () -> signals.handOn("USR1"));
+            ProcessSignal.handle("USR1", () -> signals.forward("USR1"));
         }
         return signals;
     }
 
     /** Forwards a signal and returns whether a child was running. */
-    public synchronized boolean handOn(String signal) {
+    public synchronized boolean forward(String signal) {
         if (program == null) {
             return false;
         }
@@ -50,8 +50,8 @@ public final class SignalForwarder {
     }
 
     /** Starts a child and forwards signals to it until {@link #ended} is called. */
-    public synchronized ChildProgram start(Start start) throws IOException {
-        ChildProgram started = start.start();
+    public synchronized CommandProcess start(Start start) throws IOException {
+        CommandProcess started = start.start();
         program = started;
         return started;
     }

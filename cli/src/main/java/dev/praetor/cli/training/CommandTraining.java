@@ -2,7 +2,7 @@ package dev.praetor.cli.training;
 
 import dev.praetor.cli.CommandLine;
 import dev.praetor.cli.Main;
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;

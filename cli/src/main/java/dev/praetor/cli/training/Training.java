@@ -1,11 +1,11 @@
 package dev.praetor.cli.training;
 
 import dev.praetor.base.go.GoHosts;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

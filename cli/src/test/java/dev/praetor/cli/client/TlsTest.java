@@ -3,10 +3,10 @@ package dev.praetor.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.CommandLine;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.fixture.DevAgent;
 import dev.praetor.cli.fixture.TestAuthority;
 import dev.praetor.cli.fixture.TunnelingProxy;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -84,7 +84,7 @@ class FlagSetTest {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             assertThatThrownBy(() -> flags.parse(List.of("-b")))
                     .isInstanceOfSatisfying(
-                            FlagException.class, wrong -> wrong.tell(flags, new PrintStream(out), again));
+                            FlagException.class, wrong -> wrong.print(flags, new PrintStream(out), again));
             String message = "flag provided but not defined: -b\n";
             assertThat(out).hasToString(message + flags.usage() + (again ? "\n" + message : ""));
         }

@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 
 class JsonLayoutTest {
 
-    private static final JsonLayout FORM = JsonLayout.ofTexts("ID")
+    private static final JsonLayout FORM = JsonLayout.ofStrings("ID")
             .optional("Tags")
-            .optional("Parts", JsonLayout.ofTexts("Name"))
-            .list("Rows", JsonLayout.ofTexts("Name"))
+            .optional("Parts", JsonLayout.ofStrings("Name"))
+            .list("Rows", JsonLayout.ofStrings("Name"))
             .with(0, "Index");
 
     private static String formed(String json) {

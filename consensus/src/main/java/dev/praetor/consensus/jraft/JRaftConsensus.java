@@ -33,9 +33,9 @@ import dev.praetor.consensus.jraft.storage.MeasuredLog;
 import dev.praetor.consensus.jraft.storage.MetaFile;
 import dev.praetor.consensus.jraft.storage.PrivateFiles;
 import dev.praetor.consensus.jraft.storage.RocksLog;
-import dev.praetor.state.StateMachine;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.machine.StateMachine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -123,7 +123,7 @@ public final class JRaftConsensus implements Consensus {
                 () -> events.execute(this::snapshotAfterRestore));
         self = Peers.peer(id);
         Path directory = settings.directory();
-        makeDirectory(directory);
+        createDirectory(directory);
         MetaFile meta = new MetaFile(directory, fatal);
         log = openLog(settings, state, stateFile, meta, fatal);
         bootstrapVoters = Identities.isNew(settings, log)
@@ -191,9 +191,9 @@ public final class JRaftConsensus implements Consensus {
         return new JRaftConsensus(settings, state, listener, stateFile, transport, addresses, timers, observer, fatal);
     }
 
-    private static void makeDirectory(Path directory) {
+    private static void createDirectory(Path directory) {
         try {
-            PrivateFiles.makeDirectory(directory);
+            PrivateFiles.createDirectory(directory);
         } catch (IOException cause) {
             throw new ConsensusStartException(
                     "cannot create the directory " + directory + ": " + cause.getMessage(), cause);
@@ -247,7 +247,7 @@ public final class JRaftConsensus implements Consensus {
         // RocksDB keeps creating files with its own permissions.
         Thread.startVirtualThread(() -> PrivateFiles.restrictTree(settings.directory()));
         if (machine.isRestoreInLog() || machine.appliedIndex() - machine.snapshotIndex() >= snapshotRule.threshold()) {
-            Tasks.run("raft_snapshot", this::makeSnapshot);
+            Tasks.run("raft_snapshot", this::createSnapshot);
         }
         nextSnapshot = scheduleSnapshot();
     }
@@ -255,11 +255,11 @@ public final class JRaftConsensus implements Consensus {
     /** Takes a snapshot after a restore, so that a restart does not replay the restore from the log. */
     private synchronized void snapshotAfterRestore() {
         if (!closed) {
-            makeSnapshot();
+            createSnapshot();
         }
     }
 
-    private void makeSnapshot() {
+    private void createSnapshot() {
         snapshot(status -> {
             if (!status.isOk()) {
                 LOG.warn("failed to take a Raft snapshot: {}", status.getErrorMsg());
@@ -431,7 +431,7 @@ public final class JRaftConsensus implements Consensus {
     }
 
     @Override
-    public Duration leaderSilence() {
+    public Duration timeSinceLeaderContact() {
         return electionTimeout.dividedBy(EngineOptions.HEARTBEATS_PER_ELECTION_TIMEOUT);
     }
 

@@ -17,7 +17,7 @@ final class LeaderContact implements RaftTransport.Handler {
     private final LeadershipFeed feed;
     private final Consumer<Leadership> lost;
     private volatile boolean heard;
-    private volatile long heardNanos;
+    private volatile long lastContactNanos;
 
     /**
      * @param lost called with the current leadership when the leader's connection closes
@@ -29,16 +29,16 @@ final class LeaderContact implements RaftTransport.Handler {
     }
 
     @Override
-    public void handle(String from, RaftMessage kind, byte[] request, Consumer<byte[]> answer) {
+    public void handle(String from, RaftMessage kind, byte[] request, Consumer<byte[]> response) {
         boolean fromLeader = switch (kind) {
             case APPEND, HEARTBEAT, INSTALL_SNAPSHOT -> true;
             case VOTE, GET_FILE, TIMEOUT_NOW, READ_INDEX, PING -> false;
         };
         if (fromLeader && from.equals(feed.newest().leaderId())) {
-            heardNanos = System.nanoTime();
+            lastContactNanos = System.nanoTime();
             heard = true;
         }
-        next.handle(from, kind, request, answer);
+        next.handle(from, kind, request, response);
     }
 
     @Override
@@ -59,6 +59,6 @@ final class LeaderContact implements RaftTransport.Handler {
         if (now.leading()) {
             return 0;
         }
-        return heard ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - heardNanos) : -1;
+        return heard ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastContactNanos) : -1;
     }
 }

@@ -2,7 +2,7 @@ package dev.praetor.consensus.jraft;
 
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
-import dev.praetor.base.text.SavedText;
+import dev.praetor.base.text.TextDecoder;
 import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.jraft.storage.PrivateFiles;
@@ -66,7 +66,7 @@ final class PeersFile {
         try {
             Path info = directory.resolve("peers.info");
             if (!Files.exists(info)) {
-                PrivateFiles.makeDirectory(directory);
+                PrivateFiles.createDirectory(directory);
                 Files.writeString(info, INFO);
                 PrivateFiles.restrictFile(info);
                 if (Files.deleteIfExists(file)) {
@@ -80,7 +80,7 @@ final class PeersFile {
                 return List.of();
             }
             LOG.info("found peers.json file, recovering Raft configuration...");
-            List<Member> members = members(SavedText.read(file));
+            List<Member> members = members(TextDecoder.read(file));
             if (members.stream().noneMatch(member -> member.id().equals(self))) {
                 throw new ConsensusStartException(
                         "recovery failed: " + file + " does not list this server's ID " + self + " (it lists "
@@ -113,7 +113,7 @@ final class PeersFile {
             List<Member> members = new ArrayList<>();
             if (!(JsonTree.parse(text) instanceof List<?> entries)) {
                 throw new JsonSyntaxException(
-                        "json: cannot unmarshal a value that is no list into Go value of type" + " []raft.configEntry");
+                        "json: cannot unmarshal a non-array value into Go value of type" + " []raft.configEntry");
             }
             for (Object entry : entries) {
                 members.add(member(entry));

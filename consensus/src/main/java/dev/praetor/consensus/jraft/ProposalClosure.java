@@ -15,7 +15,7 @@ final class ProposalClosure implements Closure {
 
     private final Proposal proposal;
     private final AtomicInteger inFlight;
-    private final AtomicBoolean answered = new AtomicBoolean();
+    private final AtomicBoolean responded = new AtomicBoolean();
 
     ProposalClosure(Proposal proposal, AtomicInteger inFlight) {
         this.proposal = proposal;
@@ -27,23 +27,23 @@ final class ProposalClosure implements Closure {
     }
 
     void applied(Submission.Applied submission) {
-        answer(submission);
+        response(submission);
     }
 
     /** Called when the last chunk of a command is in the log but earlier chunks are missing. */
     void incomplete() {
-        answer(new Submission.NotAccepted("the leader's term changed"));
+        response(new Submission.NotAccepted("the leader's term changed"));
     }
 
     @Override
     public void run(Status status) {
-        answer(Statuses.submission(status));
+        response(Statuses.submission(status));
     }
 
-    private void answer(Submission submission) {
-        if (answered.compareAndSet(false, true)) {
+    private void response(Submission submission) {
+        if (responded.compareAndSet(false, true)) {
             inFlight.decrementAndGet();
-            proposal.answer(submission);
+            proposal.response(submission);
         }
     }
 }

@@ -21,10 +21,10 @@ import dev.praetor.consensus.Submission;
 import dev.praetor.consensus.jraft.rpc.Peers;
 import dev.praetor.state.Applied;
 import dev.praetor.state.ChangeSet;
-import dev.praetor.state.StateMachine;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.machine.StateMachine;
+import dev.praetor.state.modules.MessageType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -261,7 +261,7 @@ final class RaftStateMachine extends StateMachineAdapter {
     @Override
     public void onLeaderStop(Status status) {
         if (status.getRaftError() == RaftError.ERAFTTIMEDOUT) {
-            observer.majorityUnheard();
+            observer.quorumContactLost();
         }
         feed.publish(new Leadership(feed.newest().term(), "", false));
     }
@@ -274,7 +274,7 @@ final class RaftStateMachine extends StateMachineAdapter {
     @Override
     public void onStopFollowing(LeaderChangeContext context) {
         if (context.getStatus().getRaftError() == RaftError.ERAFTTIMEDOUT) {
-            observer.leaderUnheard();
+            observer.leaderContactLost();
         }
         feed.publish(new Leadership(Math.max(context.getTerm(), feed.newest().term()), "", false));
     }

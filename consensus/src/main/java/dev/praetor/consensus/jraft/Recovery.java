@@ -15,8 +15,8 @@ import dev.praetor.consensus.jraft.storage.PrivateFiles;
 import dev.praetor.consensus.jraft.storage.RocksLog;
 import dev.praetor.consensus.jraft.storage.SnapshotDirectory;
 import dev.praetor.model.wire.MsgpackException;
-import dev.praetor.state.StateMachine;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.machine.StateMachine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ final class Recovery {
     private void replace(List<Member> members) {
         try {
             SnapshotBackup aside = new SnapshotBackup(settings.snapshots());
-            aside.takeBack();
+            aside.revert();
             LogId covered = readSnapshot();
             LogId last = readLog(covered);
             if (last.getIndex() == 0) {

@@ -22,7 +22,7 @@ final class SnapshotBackup {
     }
 
     /** Recovers after a crash: restores the old snapshot if the new one is incomplete, and deletes it otherwise. */
-    void takeBack() throws IOException {
+    void revert() throws IOException {
         if (!Files.isDirectory(aside)) {
             return;
         }

@@ -46,7 +46,7 @@ final class SnapshotFiles {
 
     void save(Content content, Path directory) throws IOException {
         Path file = directory.resolve(NAME);
-        PrivateFiles.makeDirectory(directory);
+        PrivateFiles.createDirectory(directory);
         try (FileOutputStream raw = new FileOutputStream(file.toFile())) {
             PrivateFiles.restrictFile(file);
             CheckedOutputStream checked = new CheckedOutputStream(new BufferedOutputStream(raw, CHUNK), new CRC32C());

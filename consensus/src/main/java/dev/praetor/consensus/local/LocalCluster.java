@@ -146,13 +146,13 @@ public final class LocalCluster {
     }
 
     private boolean hasWorkingLeader() {
-        return !leader.isEmpty() && reachesMajority(leader);
+        return !leader.isEmpty() && reachesQuorum(leader);
     }
 
     private void elect() {
         leader = "";
         for (Member member : members.values()) {
-            if (member.voter() && reachesMajority(member.id()) && hasState(member.id())) {
+            if (member.voter() && reachesQuorum(member.id()) && hasState(member.id())) {
                 lead(member.id());
                 return;
             }
@@ -170,7 +170,7 @@ public final class LocalCluster {
         return members.values().stream().filter(Member::voter).count();
     }
 
-    private boolean reachesMajority(String id) {
+    private boolean reachesQuorum(String id) {
         long reached = members.values().stream()
                 .filter(member -> member.voter() && reaches(id, member.id()))
                 .count();
@@ -326,7 +326,7 @@ public final class LocalCluster {
             if (!confirms(id, inTerm)) {
                 return "node is not the leader";
             }
-            String hindrance = change.hindrance(members);
+            String hindrance = change.obstacle(members);
             if (hindrance != null) {
                 return hindrance;
             }

@@ -16,10 +16,10 @@ import dev.praetor.consensus.SerialLoop;
 import dev.praetor.consensus.Submission;
 import dev.praetor.state.Applied;
 import dev.praetor.state.ChangeSet;
-import dev.praetor.state.StateMachine;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.machine.StateMachine;
+import dev.praetor.state.modules.MessageType;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -108,7 +108,7 @@ public final class LocalConsensus implements Consensus {
      * Starts a single-member cluster on its own apply thread, as used by the dev agent. It becomes leader immediately,
      * in term 2.
      */
-    public static LocalConsensus alone(
+    public static LocalConsensus singleNode(
             Member self, StateMachine machine, CommitListener listener, Clock clock, Timers timers) {
         LocalCluster cluster = new LocalCluster(List.of(self), clock, timers, Duration.ofSeconds(1));
         ApplyThread thread = new ApplyThread("apply");
@@ -231,7 +231,7 @@ public final class LocalConsensus implements Consensus {
         proposals.clear();
         for (Proposal proposal : refused) {
             inFlight.decrementAndGet();
-            proposal.answer(submission);
+            proposal.response(submission);
         }
     }
 
@@ -256,13 +256,13 @@ public final class LocalConsensus implements Consensus {
                 apply(entry, changes, completions);
             }
         } catch (RuntimeException broken) {
-            completions.forEach(answer -> answer.proposal().answer(new Submission.Unknown(SHUTDOWN)));
+            completions.forEach(response -> response.proposal().response(new Submission.Unknown(SHUTDOWN)));
             throw broken;
         }
         publish(entries.getLast(), changes);
         inFlight.addAndGet(-completions.size());
-        for (Completion answer : completions) {
-            answer.proposal().answer(answer.submission());
+        for (Completion response : completions) {
+            response.proposal().response(response.submission());
         }
     }
 

@@ -9,13 +9,13 @@ sealed interface Reconfiguration {
 
     /** Returns the reason the change is not allowed, or null if it is. */
     @Nullable
-    String hindrance(SequencedMap<String, Member> members);
+    String obstacle(SequencedMap<String, Member> members);
 
     void apply(SequencedMap<String, Member> members);
 
     record Add(Member member) implements Reconfiguration {
         @Override
-        public @Nullable String hindrance(SequencedMap<String, Member> members) {
+        public @Nullable String obstacle(SequencedMap<String, Member> members) {
             return null;
         }
 
@@ -27,7 +27,7 @@ sealed interface Reconfiguration {
 
     record Demote(String id) implements Reconfiguration {
         @Override
-        public @Nullable String hindrance(SequencedMap<String, Member> members) {
+        public @Nullable String obstacle(SequencedMap<String, Member> members) {
             return needsAnotherVoter(id, members);
         }
 
@@ -39,7 +39,7 @@ sealed interface Reconfiguration {
 
     record Remove(String id) implements Reconfiguration {
         @Override
-        public @Nullable String hindrance(SequencedMap<String, Member> members) {
+        public @Nullable String obstacle(SequencedMap<String, Member> members) {
             return needsAnotherVoter(id, members);
         }
 

@@ -25,8 +25,8 @@ import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.rpc.port.PortServices;
 import dev.praetor.rpc.port.ServerPort;
 import dev.praetor.state.ChangeSet;
-import dev.praetor.state.StateMachine;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.machine.StateMachine;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
@@ -111,11 +111,11 @@ final class MemberProcess {
             Thread.sleep(1_000);
             if (!ready && consensus.lastContactMillis() >= 0) {
                 ready = true;
-                say("ready " + id);
+                print("ready " + id);
             }
             long count = acknowledged.getAndSet(0);
             if (count > 0) {
-                say("rate " + count);
+                print("rate " + count);
             }
         }
     }
@@ -124,7 +124,7 @@ final class MemberProcess {
         return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
     }
 
-    private synchronized void say(String line) {
+    private synchronized void print(String line) {
         out.println(line);
         out.flush();
     }
@@ -133,7 +133,7 @@ final class MemberProcess {
         if (!leadership.leading()) {
             return;
         }
-        say("leading " + leadership.term() + " " + micros());
+        print("leading " + leadership.term() + " " + micros());
         AtomicBoolean first = new AtomicBoolean();
         for (int writer = 0; writer < writers; writer++) {
             write(consensus, leadership.term(), first);
@@ -148,7 +148,7 @@ final class MemberProcess {
                     if (submission instanceof Submission.Applied) {
                         acknowledged.incrementAndGet();
                         if (first.compareAndSet(false, true)) {
-                            say("first " + micros());
+                            print("first " + micros());
                         }
                         write(consensus, term, first);
                     }

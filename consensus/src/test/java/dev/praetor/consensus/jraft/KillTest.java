@@ -55,8 +55,8 @@ class KillTest {
         for (int round = 0; round < ROUNDS; round++) {
             // Kill every third process during startup and the others during writes.
             boolean whileStarting = round % 3 == 2;
-            int moment = whileStarting ? random.nextInt(900) : 20 + random.nextInt(700);
-            ready += run("r" + round, whileStarting, moment, seed) ? 1 : 0;
+            int instant = whileStarting ? random.nextInt(900) : 20 + random.nextInt(700);
+            ready += run("r" + round, whileStarting, instant, seed) ? 1 : 0;
         }
         assertThat(ready).as("seed %d: processes that came up", seed).isPositive();
         assertThat(acknowledged).as("seed %d: acknowledged writes", seed).isNotEmpty();
@@ -71,7 +71,7 @@ class KillTest {
         }
     }
 
-    private boolean run(String round, boolean whileStarting, int moment, long seed) throws Exception {
+    private boolean run(String round, boolean whileStarting, int instant, long seed) throws Exception {
         Process process = start(round);
         AtomicBoolean ready = new AtomicBoolean();
         CountDownLatch readyOrEnded = new CountDownLatch(1);
@@ -88,7 +88,7 @@ class KillTest {
                     .isTrue();
         }
         // This wait only picks the moment of the kill; no assertion depends on it.
-        process.waitFor(moment, TimeUnit.MILLISECONDS);
+        process.waitFor(instant, TimeUnit.MILLISECONDS);
         process.destroyForcibly();
         process.waitFor();
         reader.join();

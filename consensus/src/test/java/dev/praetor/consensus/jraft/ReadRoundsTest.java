@@ -26,13 +26,13 @@ final class ReadRoundsTest {
     /** The start time of the latest round that confirmed leadership. */
     private long confirmedAt;
 
-    private int answered;
+    private int responded;
     private final List<Round> rounds = new ArrayList<>();
     private final List<ManualLoop> loops = List.of(new ManualLoop(), new ManualLoop());
     private Executor caller = loops.getFirst();
-    private final ReadRounds reads = new ReadRounds(this::ask, () -> caller);
+    private final ReadRounds reads = new ReadRounds(this::call, () -> caller);
 
-    private record Round(long began, PendingReply<Boolean> answer) {}
+    private record Round(long began, PendingReply<Boolean> response) {}
 
     /** An event loop that runs tasks only when the test asks it to. */
     private static final class ManualLoop implements Executor {
@@ -51,10 +51,10 @@ final class ReadRoundsTest {
         }
     }
 
-    private Reply<Boolean> ask() {
+    private Reply<Boolean> call() {
         Round round = new Round(++now, new PendingReply<>());
         rounds.add(round);
-        return round.answer();
+        return round.response();
     }
 
     /** A read and its outcome. */
@@ -68,13 +68,13 @@ final class ReadRoundsTest {
         }
     }
 
-    private void answer(boolean leads) {
+    private void response(boolean leads) {
         Round round = rounds.getLast();
         if (leads) {
             confirmedAt = round.began();
         }
-        answered = rounds.size();
-        round.answer().succeed(leads);
+        responded = rounds.size();
+        round.response().succeed(leads);
     }
 
     @Test
@@ -83,12 +83,12 @@ final class ReadRoundsTest {
         Read second = new Read();
         Read third = new Read();
         assertThat(rounds).hasSize(1);
-        answer(true);
+        response(true);
         loops.getFirst().runAll();
         assertThat(first.outcomes).containsExactly(Outcome.done());
         assertThat(second.outcomes).isEmpty();
         assertThat(rounds).hasSize(2);
-        answer(true);
+        response(true);
         loops.getFirst().runAll();
         assertThat(second.outcomes).containsExactly(Outcome.done());
         assertThat(third.outcomes).containsExactly(Outcome.done());
@@ -98,7 +98,7 @@ final class ReadRoundsTest {
     @Test
     void failsReadsWhenTheMemberDoesNotLead() {
         Read read = new Read();
-        answer(false);
+        response(false);
         loops.getFirst().runAll();
         assertThat(read.outcomes)
                 .singleElement()
@@ -114,8 +114,8 @@ final class ReadRoundsTest {
         };
         Read first = new Read();
         Read second = new Read();
-        answer(true);
-        answer(true);
+        response(true);
+        response(true);
         assertThat(first.outcomes).containsExactly(Outcome.done());
         assertThat(second.outcomes).containsExactly(Outcome.done());
     }
@@ -151,8 +151,8 @@ final class ReadRoundsTest {
                     pending.add(new Read());
                 }
                 case 2 -> {
-                    if (answered < rounds.size()) {
-                        answer(random.nextInt(4) > 0);
+                    if (responded < rounds.size()) {
+                        response(random.nextInt(4) > 0);
                     }
                 }
                 default -> loops.get(random.nextInt(loops.size())).runAll();

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 public final class PacketReader {
 
     /** The maximum total decompressed size of one packet, which is the size of the largest datagram. */
-    static final int MOST_EXPANDED = 1 << 16;
+    static final int MAX_EXPANDED = 1 << 16;
 
     /** The maximum nesting depth of layers and compound messages. */
-    static final int MOST_NESTED = 16;
+    static final int MAX_NESTED = 16;
 
     private static final byte[] NOTHING = {};
     private static final int CRC_HEADER = 5;
@@ -39,7 +39,7 @@ public final class PacketReader {
         void message(Message message);
 
         /** Reports rejected input, with memberlist's error message. */
-        void refused(String text);
+        void rejected(String text);
 
         /** Reports suspicious input, with memberlist's warning. */
         void odd(String text);
@@ -53,11 +53,11 @@ public final class PacketReader {
     public void read(byte[] packet, String from, Sink sink) {
         if (packet.length < 1) {
             // memberlist reports the size of its buffer here, not the size of the packet.
-            sink.refused("UDP packet too short (65536 bytes) " + from);
+            sink.rejected("UDP packet too short (65536 bytes) " + from);
             return;
         }
         if ((packet[0] & 0xff) == MessageType.LABEL) {
-            sink.refused(labelled(packet) + " " + from);
+            sink.rejected(labelled(packet) + " " + from);
             return;
         }
         byte[] plain = packet;
@@ -66,7 +66,7 @@ public final class PacketReader {
                 plain = Encryption.open(keyring.keys(), packet, 0, NOTHING);
             } catch (CodecException cause) {
                 if (verified) {
-                    sink.refused("Decrypt packet failed: " + cause.getMessage() + " " + from);
+                    sink.rejected("Decrypt packet failed: " + cause.getMessage() + " " + from);
                     return;
                 }
             }
@@ -110,7 +110,7 @@ public final class PacketReader {
 
         private final String from;
         private final Sink sink;
-        private int expandable = MOST_EXPANDED;
+        private int expandable = MAX_EXPANDED;
 
         Walk(String from, Sink sink) {
             this.from = from;
@@ -119,11 +119,11 @@ public final class PacketReader {
 
         void command(byte[] bytes, int start, int end, int depth) {
             if (start >= end) {
-                sink.refused("missing message type byte " + from);
+                sink.rejected("missing message type byte " + from);
                 return;
             }
-            if (depth > MOST_NESTED) {
-                sink.refused("messages nested deeper than " + MOST_NESTED + " " + from);
+            if (depth > MAX_NESTED) {
+                sink.rejected("messages nested deeper than " + MAX_NESTED + " " + from);
                 return;
             }
             int type = bytes[start] & 0xff;
@@ -138,12 +138,12 @@ public final class PacketReader {
             try {
                 Message message = Messages.decode(type, bytes, start + 1, end);
                 if (message == null) {
-                    sink.refused("msg type (" + type + ") not supported " + from);
+                    sink.rejected("msg type (" + type + ") not supported " + from);
                     return;
                 }
                 sink.message(message);
             } catch (CodecException cause) {
-                sink.refused(cause.getMessage() + " " + from);
+                sink.rejected(cause.getMessage() + " " + from);
             }
         }
 
@@ -152,7 +152,7 @@ public final class PacketReader {
             try {
                 content = Compression.unwrap(bytes, start, end, expandable);
             } catch (CodecException cause) {
-                sink.refused("Failed to decompress payload: " + cause.getMessage() + " " + from);
+                sink.rejected("Failed to decompress payload: " + cause.getMessage() + " " + from);
                 return;
             }
             expandable -= content.length;
@@ -161,14 +161,14 @@ public final class PacketReader {
 
         private void compound(byte[] bytes, int start, int end, int depth) {
             if (start >= end) {
-                sink.refused("Failed to decode compound request: missing compound length byte " + from);
+                sink.rejected("Failed to decode compound request: missing compound length byte " + from);
                 return;
             }
             int count = bytes[start] & 0xff;
             int lengths = start + 1;
             int at = lengths + 2 * count;
             if (at > end) {
-                sink.refused("Failed to decode compound request: truncated len slice " + from);
+                sink.rejected("Failed to decode compound request: truncated len slice " + from);
                 return;
             }
             for (int part = 0; part < count; part++) {

@@ -35,12 +35,12 @@ final class StreamBody {
         return "Received invalid msgType (" + type + ")";
     }
 
-    private Message named(String refusal, int type) throws CodecException {
+    private Message named(String rejection, int type) throws CodecException {
         try {
             return body(type);
         } catch (MsgpackException | CodecException cause) {
             String reason = String.valueOf(cause.getMessage());
-            throw new CodecException(reason, refusal.endsWith(" ") ? refusal + reason : refusal);
+            throw new CodecException(reason, rejection.endsWith(" ") ? rejection + reason : rejection);
         }
     }
 

@@ -93,8 +93,8 @@ public final class StreamExtent {
             return false;
         }
         String label = GoQuote.quote(Arrays.copyOfRange(bytes, 2, 2 + size));
-        String refusal = "discarding stream with unacceptable label " + label + ":";
-        throw new CodecException(refusal, refusal);
+        String rejection = "discarding stream with unacceptable label " + label + ":";
+        throw new CodecException(rejection, rejection);
     }
 
     static CodecException unlabelled(String reason) {
@@ -233,7 +233,7 @@ public final class StreamExtent {
     }
 
     private static void limit(long announced) throws CodecException {
-        if (announced > StreamReader.MOST) {
+        if (announced > StreamReader.MAX_BYTES) {
             throw new CodecException("Remote node state is larger than limit (" + announced + ")");
         }
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public final class StreamReader {
 
     /** The maximum message size, before and after decryption and decompression. */
-    public static final int MOST = 20 * 1024 * 1024;
+    public static final int MAX_BYTES = 20 * 1024 * 1024;
 
     private static final String EOF = "EOF";
 
@@ -67,6 +67,6 @@ public final class StreamReader {
         if (content.length == 1) {
             throw new CodecException(EOF, "");
         }
-        return Compression.unwrap(content, 1, content.length, MOST);
+        return Compression.unwrap(content, 1, content.length, MAX_BYTES);
     }
 }

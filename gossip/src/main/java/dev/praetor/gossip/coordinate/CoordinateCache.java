@@ -62,14 +62,14 @@ public final class CoordinateCache {
         if (acknowledgement.length == 0) {
             return -1;
         }
-        Coord there;
+        Coord present;
         try {
-            there = CoordinateEncoding.decode(acknowledgement);
+            present = CoordinateEncoding.decode(acknowledgement);
         } catch (MsgpackException damaged) {
             log.error("serf: Failed to decode coordinate from ping: {}", damaged.getMessage());
             return -1;
         }
-        String refused = vivaldi.update(name, there, roundTrip);
+        String refused = vivaldi.update(name, present, roundTrip);
         if (!refused.isEmpty()) {
             log.trace("serf: Rejected coordinate from {}: {}", name, refused);
             return -1;
@@ -77,7 +77,7 @@ public final class CoordinateCache {
         Coord before = own;
         own = vivaldi.coordinate();
         resets = vivaldi.resets();
-        others.put(name, there);
+        others.put(name, present);
         return Coordinates.distance(own, before) * MILLIS;
     }
 

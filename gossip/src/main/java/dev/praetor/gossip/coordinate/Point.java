@@ -12,15 +12,15 @@ import java.util.random.RandomGenerator;
 record Point(double[] vector, double error, double adjustment, double height) {
 
     static final int DIMENSIONS = 8;
-    static final double LARGEST_ERROR = 1.5;
-    static final double SMALLEST_HEIGHT = 10e-6;
+    static final double MAX_ERROR = 1.5;
+    static final double MIN_HEIGHT = 10e-6;
 
     /** The threshold below which a value counts as zero. */
     static final double TINY = 1e-6;
 
     private static final double NANOS = 1e9;
 
-    static final Point ORIGIN = new Point(new double[DIMENSIONS], LARGEST_ERROR, 0, SMALLEST_HEIGHT);
+    static final Point ORIGIN = new Point(new double[DIMENSIONS], MAX_ERROR, 0, MIN_HEIGHT);
 
     /** Converts a coordinate, which must have the same number of dimensions. */
     static Point of(Coord coord) {
@@ -76,9 +76,8 @@ record Point(double[] vector, double error, double adjustment, double height) {
         for (int dimension = 0; dimension < DIMENSIONS; dimension++) {
             moved[dimension] = vector[dimension] + unit[dimension] * force;
         }
-        double raised = distance > TINY
-                ? Math.max((height + other.height) * force / distance + height, SMALLEST_HEIGHT)
-                : height;
+        double raised =
+                distance > TINY ? Math.max((height + other.height) * force / distance + height, MIN_HEIGHT) : height;
         return new Point(moved, error, adjustment, raised);
     }
 

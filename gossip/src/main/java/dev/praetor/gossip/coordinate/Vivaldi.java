@@ -63,8 +63,8 @@ public final class Vivaldi {
         if (!Coordinates.isCompatible(other)) {
             return "dimensions aren't compatible";
         }
-        Point there = Point.of(other);
-        if (!there.isFinite()) {
+        Point present = Point.of(other);
+        if (!present.isFinite()) {
             return "coordinate isn't valid";
         }
         if (roundTrip.isNegative() || roundTrip.compareTo(MAX_ROUND_TRIP) > 0) {
@@ -72,8 +72,8 @@ public final class Vivaldi {
                     + " is not a positive value less than 10s";
         }
         double seconds = median(node, roundTrip.toNanos() / NANOS);
-        attract(there, seconds);
-        adjust(there, seconds);
+        attract(present, seconds);
+        adjust(present, seconds);
         double fromOrigin = Point.ORIGIN.distance(place) / GRAVITY;
         place = place.pushed(-1.0 * (fromOrigin * fromOrigin), Point.ORIGIN, random);
         if (!place.isFinite()) {
@@ -95,18 +95,18 @@ public final class Vivaldi {
         return sorted[sorted.length / 2];
     }
 
-    private void attract(Point there, double measured) {
+    private void attract(Point present, double measured) {
         double seconds = Math.max(measured, Point.TINY);
-        double distance = place.distance(there);
+        double distance = place.distance(present);
         double wrongness = Math.abs(distance - seconds) / seconds;
-        double weight = place.error() / Math.max(place.error() + there.error(), Point.TINY);
+        double weight = place.error() / Math.max(place.error() + present.error(), Point.TINY);
         double error = ERROR_GAIN * weight * wrongness + place.error() * (1 - ERROR_GAIN * weight);
         double force = FORCE_GAIN * weight * (seconds - distance);
-        place = place.withError(Math.min(error, Point.LARGEST_ERROR)).pushed(force, there, random);
+        place = place.withError(Math.min(error, Point.MAX_ERROR)).pushed(force, present, random);
     }
 
-    private void adjust(Point there, double seconds) {
-        adjustments[nextAdjustment] = seconds - place.rawDistance(there);
+    private void adjust(Point present, double seconds) {
+        adjustments[nextAdjustment] = seconds - place.rawDistance(present);
         nextAdjustment = (nextAdjustment + 1) % ADJUSTMENT_SAMPLES;
         double sum = 0;
         for (double sample : adjustments) {

@@ -22,13 +22,13 @@ final class Announcer {
     void joined(KnownMember known) {
         log.info("serf: EventMemberJoin: {} {}", known.name(), known.ip());
         rejoinLog.alive(known.member);
-        tell(MemberEvent.Kind.JOINED, known.member);
+        emit(MemberEvent.Kind.JOINED, known.member);
     }
 
     void failed(KnownMember known) {
         log.info("serf: EventMemberFailed: {} {}", known.name(), known.ip());
         rejoinLog.gone(known.name());
-        tell(MemberEvent.Kind.FAILED, known.member);
+        emit(MemberEvent.Kind.FAILED, known.member);
     }
 
     /**
@@ -37,12 +37,12 @@ final class Announcer {
     void left(KnownMember known, String how) {
         log.info("serf: EventMemberLeave{}: {} {}", how, known.name(), known.ip());
         rejoinLog.gone(known.name());
-        tell(MemberEvent.Kind.LEFT, known.member);
+        emit(MemberEvent.Kind.LEFT, known.member);
     }
 
     void updated(KnownMember known) {
         log.info("serf: EventMemberUpdate: {}", known.name());
-        tell(MemberEvent.Kind.UPDATED, known.member);
+        emit(MemberEvent.Kind.UPDATED, known.member);
     }
 
     /**
@@ -54,10 +54,10 @@ final class Announcer {
         } else {
             log.info("serf: EventMemberReap: {}", known.name());
         }
-        tell(MemberEvent.Kind.REAPED, known.member);
+        emit(MemberEvent.Kind.REAPED, known.member);
     }
 
-    private void tell(MemberEvent.Kind kind, Member member) {
+    private void emit(MemberEvent.Kind kind, Member member) {
         MemberEvent event = new MemberEvent(kind, member);
         guarded(() -> listener.member(event));
     }

@@ -99,8 +99,8 @@ final class Joins {
         if (failed == 0 || core.phase() != Phase.ALIVE) {
             return;
         }
-        int there = core.members.size() - failed - core.members.left().size();
-        if (core.random.nextDouble() > failed / (double) Math.max(1, there)) {
+        int present = core.members.size() - failed - core.members.left().size();
+        if (core.random.nextDouble() > failed / (double) Math.max(1, present)) {
             core.log.debug("serf: forgoing reconnect for random throttling");
             return;
         }

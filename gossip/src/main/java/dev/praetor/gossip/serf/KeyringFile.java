@@ -4,7 +4,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoBase64;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
-import dev.praetor.base.text.SavedText;
+import dev.praetor.base.text.TextDecoder;
 import dev.praetor.gossip.codec.Keyring;
 import dev.praetor.gossip.codec.KeyringException;
 import java.io.IOException;
@@ -48,10 +48,10 @@ public final class KeyringFile {
     public Keyring load() throws IOException, KeyringException {
         List<Bytes> keys = new ArrayList<>();
         try {
-            if (!(JsonTree.parse(SavedText.read(path)) instanceof List<?> texts)) {
+            if (!(JsonTree.parse(TextDecoder.read(path)) instanceof List<?> strings)) {
                 throw new KeyringException("keyring is not a list of keys: " + path);
             }
-            for (Object text : texts) {
+            for (Object text : strings) {
                 keys.add(key(text));
             }
         } catch (JsonSyntaxException malformed) {

@@ -43,16 +43,16 @@ final class KeyringQuery implements SerfQuery.Answers {
                 payload = Bytes.wrap(Messages.encode(
                         MessageType.KEY_REQUEST, new KeyRequest(KeyringSetup.decode(key)), KeyRequestCodec.INSTANCE));
             } catch (KeyringException malformed) {
-                return Reply.of(refused(String.valueOf(malformed.getMessage())));
+                return Reply.of(rejected(String.valueOf(malformed.getMessage())));
             }
         }
         KeyringQuery poll = new KeyringQuery(core.membership().aliveNodes());
-        String error = queries.ask(new SerfQuery(operation.query(), payload, relays), poll);
-        return error == null ? poll.reply : Reply.of(refused(error));
+        String error = queries.call(new SerfQuery(operation.query(), payload, relays), poll);
+        return error == null ? poll.reply : Reply.of(rejected(error));
     }
 
     /** Returns the result of a query that was never sent. */
-    private static KeyringResult refused(String error) {
+    private static KeyringResult rejected(String error) {
         return new KeyringResult(0, 0, 0, Map.of(), Map.of(), Map.of(), error);
     }
 
@@ -80,12 +80,12 @@ final class KeyringQuery implements SerfQuery.Answers {
         }
     }
 
-    private @Nullable KeyResponse decode(SerfQuery.Answer answer) {
-        byte[] payload = answer.payload().array();
+    private @Nullable KeyResponse decode(SerfQuery.Answer response) {
+        byte[] payload = response.payload().array();
         if (MessageType.of(payload) != MessageType.KEY_RESPONSE) {
             errors++;
             messages.put(
-                    answer.from(),
+                    response.from(),
                     "Invalid key query response type: " + (payload.length == 0 ? "" : "" + (payload[0] & 0xff)));
             return null;
         }
@@ -93,7 +93,7 @@ final class KeyringQuery implements SerfQuery.Answers {
             return Messages.decode(payload, KeyResponseCodec.INSTANCE);
         } catch (MsgpackException damaged) {
             errors++;
-            messages.put(answer.from(), "Failed to decode key query response: " + damaged.getMessage());
+            messages.put(response.from(), "Failed to decode key query response: " + damaged.getMessage());
             return null;
         }
     }

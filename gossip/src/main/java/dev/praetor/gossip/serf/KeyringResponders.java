@@ -44,10 +44,10 @@ final class KeyringResponders {
     }
 
     void register() {
-        queries.answer(KeyringOperation.INSTALL.query(), change("install-key", Keyring::add));
-        queries.answer(KeyringOperation.USE.query(), change("use-key", Keyring::use));
-        queries.answer(KeyringOperation.REMOVE.query(), change("remove-key", Keyring::remove));
-        queries.answer(KeyringOperation.LIST.query(), (payload, answer) -> list(answer));
+        queries.response(KeyringOperation.INSTALL.query(), change("install-key", Keyring::add));
+        queries.response(KeyringOperation.USE.query(), change("use-key", Keyring::use));
+        queries.response(KeyringOperation.REMOVE.query(), change("remove-key", Keyring::remove));
+        queries.response(KeyringOperation.LIST.query(), (payload, response) -> list(response));
     }
 
     /** A change to a keyring. */
@@ -56,22 +56,22 @@ final class KeyringResponders {
     }
 
     private Responder change(String name, Change change) {
-        return (payload, answer) -> {
+        return (payload, response) -> {
             core.log.info("serf: Received {} query", name);
             Keyring keys = keyring;
             if (keys == null) {
                 core.log.error("serf: {}", NO_KEYRING);
-                reject(NO_KEYRING, answer);
+                reject(NO_KEYRING, response);
                 return;
             }
             try {
                 change.apply(keys, key(payload));
             } catch (KeyringException | MsgpackException refused) {
                 core.log.error("serf: Failed to {}: {}", name, refused.getMessage());
-                reject(String.valueOf(refused.getMessage()), answer);
+                reject(String.valueOf(refused.getMessage()), response);
                 return;
             }
-            persist(keys, answer);
+            persist(keys, response);
         };
     }
 
@@ -84,20 +84,20 @@ final class KeyringResponders {
         return key == null ? Bytes.EMPTY : key;
     }
 
-    private void persist(Keyring keys, Consumer<byte[]> answer) {
+    private void persist(Keyring keys, Consumer<byte[]> response) {
         KeyringFile kept = file;
         if (kept == null) {
-            answer.accept(encode(new KeyResponse(true, "", null, "")));
+            response.accept(encode(new KeyResponse(true, "", null, "")));
             return;
         }
         disk.execute(() -> {
             String error = write(kept, keys);
             core.thread.execute(() -> {
                 if (error.isEmpty()) {
-                    answer.accept(encode(new KeyResponse(true, "", null, "")));
+                    response.accept(encode(new KeyResponse(true, "", null, "")));
                 } else {
                     core.log.error("serf: Failed to write keyring file: {}", error);
-                    reject(error, answer);
+                    reject(error, response);
                 }
             });
         });
@@ -112,16 +112,16 @@ final class KeyringResponders {
         }
     }
 
-    private static void reject(String message, Consumer<byte[]> answer) {
-        answer.accept(encode(new KeyResponse(false, message, null, "")));
+    private static void reject(String message, Consumer<byte[]> response) {
+        response.accept(encode(new KeyResponse(false, message, null, "")));
     }
 
-    private void list(Consumer<byte[]> answer) {
+    private void list(Consumer<byte[]> response) {
         core.log.info("serf: Received list-keys query");
         Keyring keys = keyring;
         if (keys == null) {
             core.log.error("serf: {}", EMPTY_KEYRING);
-            reject(EMPTY_KEYRING, answer);
+            reject(EMPTY_KEYRING, response);
             return;
         }
         List<String> all = keys.keys().stream().map(KeyringFile::base64).toList();
@@ -132,7 +132,7 @@ final class KeyringResponders {
             String message = "truncated key list response, showing first " + shown + " of " + all.size() + " keys";
             whole = encode(new KeyResponse(true, message, all.subList(0, shown), all.getFirst()));
         }
-        answer.accept(whole);
+        response.accept(whole);
     }
 
     private static byte[] encode(KeyResponse response) {

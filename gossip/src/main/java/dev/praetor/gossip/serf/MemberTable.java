@@ -65,8 +65,8 @@ final class MemberTable {
         version.incrementAndGet();
     }
 
-    private static void keepIn(Map<String, KnownMember> list, KnownMember known, boolean wanted) {
-        if (wanted) {
+    private static void keepIn(Map<String, KnownMember> list, KnownMember known, boolean expected) {
+        if (expected) {
             list.putIfAbsent(known.name(), known);
         } else {
             list.remove(known.name());
@@ -123,9 +123,9 @@ final class MemberTable {
         List<Member> members = List.copyOf(published.values());
         int failedNow = count(members, MemberStatus.FAILED);
         int leftNow = count(members, MemberStatus.LEFT);
-        View made = new View(now, members, members.size() - failedNow - leftNow, failedNow, leftNow);
-        view = made;
-        return made;
+        View created = new View(now, members, members.size() - failedNow - leftNow, failedNow, leftNow);
+        view = created;
+        return created;
     }
 
     private static int count(List<Member> members, MemberStatus status) {

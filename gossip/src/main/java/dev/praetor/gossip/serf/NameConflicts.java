@@ -36,14 +36,14 @@ final class NameConflicts {
     }
 
     void register() {
-        queries.answer(QUERY, (payload, answer) -> {
+        queries.response(QUERY, (payload, response) -> {
             String name = payload.utf8();
             if (name.equals(core.self())) {
                 return;
             }
             core.log.debug("serf: Got conflict resolution query for '{}'", name);
             KnownMember known = core.members.get(name);
-            answer.accept(vote(known == null ? null : known.member));
+            response.accept(vote(known == null ? null : known.member));
         });
     }
 
@@ -74,7 +74,7 @@ final class NameConflicts {
     }
 
     private void vote() {
-        String error = queries.ask(new SerfQuery(QUERY, Bytes.of(core.self()), 0), new VoteCounter());
+        String error = queries.call(new SerfQuery(QUERY, Bytes.of(core.self()), 0), new VoteCounter());
         if (error != null) {
             core.log.error("serf: Failed to start name resolution query: {}", error);
             return;
@@ -88,10 +88,10 @@ final class NameConflicts {
         private int matching;
 
         @Override
-        public void accept(SerfQuery.Answer answer) {
-            byte[] payload = answer.payload().array();
+        public void accept(SerfQuery.Answer response) {
+            byte[] payload = response.payload().array();
             if (MessageType.of(payload) != MessageType.CONFLICT_RESPONSE) {
-                core.log.error("serf: Invalid conflict query response type from {}", answer.from());
+                core.log.error("serf: Invalid conflict query response type from {}", response.from());
                 return;
             }
             try {

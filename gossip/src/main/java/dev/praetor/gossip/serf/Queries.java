@@ -3,10 +3,10 @@ package dev.praetor.gossip.serf;
 import dev.praetor.base.Bytes;
 import dev.praetor.gossip.serf.message.MessageType;
 import dev.praetor.gossip.serf.message.Messages;
-import dev.praetor.gossip.serf.message.QueryAnswer;
-import dev.praetor.gossip.serf.message.QueryAnswerCodec;
 import dev.praetor.gossip.serf.message.QueryMessage;
 import dev.praetor.gossip.serf.message.QueryMessageCodec;
+import dev.praetor.gossip.serf.message.QueryResponse;
+import dev.praetor.gossip.serf.message.QueryResponseCodec;
 import dev.praetor.model.wire.Unsigned;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -50,7 +50,7 @@ final class Queries {
     }
 
     /** Registers the responder for a query name. */
-    void answer(String name, Responder responder) {
+    void response(String name, Responder responder) {
         responders.put(name, responder);
     }
 
@@ -75,27 +75,27 @@ final class Queries {
      * @return the reason it was not sent, or {@code null} on success
      */
     @Nullable
-    String ask(SerfQuery question, SerfQuery.Answers answers) {
+    String call(SerfQuery request, SerfQuery.Answers responses) {
         InetSocketAddress self = core.membership().self().address();
-        Duration asked = question.timeout();
-        Duration timeout = asked == null ? usualTimeout() : asked;
+        Duration requested = request.timeout();
+        Duration timeout = requested == null ? usualTimeout() : requested;
         QueryMessage query = new QueryMessage(
                 clock.time(),
                 core.random.nextInt(Integer.MAX_VALUE),
                 Bytes.wrap(self.getAddress().getAddress()),
                 self.getPort(),
                 core.self(),
-                question.filters().isEmpty() ? null : question.filters(),
+                request.filters().isEmpty() ? null : request.filters(),
                 0,
-                question.relayFactor(),
+                request.relayFactor(),
                 timeout,
-                question.name(),
-                question.payload());
+                request.name(),
+                request.payload());
         byte[] message = Messages.encode(MessageType.QUERY, query, QueryMessageCodec.INSTANCE);
         if (message.length > QUERY_LIMIT) {
             return "query exceeds limit of " + QUERY_LIMIT + " bytes";
         }
-        RunningQuery run = new RunningQuery(query.lTime(), query.id(), answers);
+        RunningQuery run = new RunningQuery(query.lTime(), query.id(), responses);
         running.put(run.time, run);
         run.deadline(core.thread.schedule(timeout, () -> end(run)));
         clock.getAndIncrement();
@@ -160,9 +160,9 @@ final class Queries {
         }
         long received = core.thread.nanoTime();
         Bytes payload = query.payload();
-        responder.respond(payload == null ? Bytes.EMPTY : payload, answer -> {
+        responder.respond(payload == null ? Bytes.EMPTY : payload, response -> {
             if (core.thread.nanoTime() - received <= query.timeout().toNanos()) {
-                respond(query, source, 0, Bytes.wrap(answer));
+                respond(query, source, 0, Bytes.wrap(response));
             }
         });
     }
@@ -180,15 +180,15 @@ final class Queries {
     }
 
     private void respond(QueryMessage query, InetSocketAddress source, long flags, @Nullable Bytes payload) {
-        QueryAnswer answer = new QueryAnswer(query.lTime(), query.id(), core.self(), flags, payload);
-        byte[] message = Messages.encode(MessageType.QUERY_RESPONSE, answer, QueryAnswerCodec.INSTANCE);
+        QueryResponse response = new QueryResponse(query.lTime(), query.id(), core.self(), flags, payload);
+        byte[] message = Messages.encode(MessageType.QUERY_RESPONSE, response, QueryResponseCodec.INSTANCE);
         if (message.length > RESPONSE_LIMIT) {
             core.log.error("serf: Failed to respond to query: response exceeds limit of {} bytes", RESPONSE_LIMIT);
             return;
         }
         if (source.equals(core.membership().self().address())) {
             // Deliver later, so that the caller never sees a response before its call returns.
-            core.thread.execute(() -> receive(answer));
+            core.thread.execute(() -> receive(response));
             return;
         }
         core.membership().send(source, message);
@@ -197,29 +197,30 @@ final class Queries {
 
     /** Returns whether a response with this payload fits the size limit. */
     boolean fits(Bytes payload) {
-        QueryAnswer answer = new QueryAnswer(clock.time(), Integer.MAX_VALUE, core.self(), 0, payload);
-        return Messages.encode(MessageType.QUERY_RESPONSE, answer, QueryAnswerCodec.INSTANCE).length <= RESPONSE_LIMIT;
+        QueryResponse response = new QueryResponse(clock.time(), Integer.MAX_VALUE, core.self(), 0, payload);
+        return Messages.encode(MessageType.QUERY_RESPONSE, response, QueryResponseCodec.INSTANCE).length
+                <= RESPONSE_LIMIT;
     }
 
     /** Handles a query response. */
-    void receive(QueryAnswer answer) {
-        RunningQuery run = running.get(answer.lTime());
+    void receive(QueryResponse response) {
+        RunningQuery run = running.get(response.lTime());
         if (run == null) {
             core.log.warn(
                     "serf: reply for non-running query (LTime: {}, ID: {}) From: {}",
-                    Long.toUnsignedString(answer.lTime()),
-                    Long.toUnsignedString(answer.id()),
-                    answer.from());
+                    Long.toUnsignedString(response.lTime()),
+                    Long.toUnsignedString(response.id()),
+                    response.from());
             return;
         }
-        if (run.id != answer.id()) {
+        if (run.id != response.id()) {
             core.log.warn(
                     "serf: query reply ID mismatch (Local: {}, Response: {})",
                     Long.toUnsignedString(run.id),
-                    Long.toUnsignedString(answer.id()));
+                    Long.toUnsignedString(response.id()));
             return;
         }
-        if (run.take(answer)) {
+        if (run.take(response)) {
             end(run);
         }
     }

@@ -65,8 +65,8 @@ final class QueryFilters {
             return names != null && names.contains(name);
         }
         if (filter.at(0) == BY_TAG) {
-            TagFilter wanted = in.value(TagFilterCodec.INSTANCE, TagFilterCodec.ZERO);
-            return GoRegexp.compile(wanted.expression()).isFoundIn(tags.getOrDefault(wanted.tag(), ""));
+            TagFilter expected = in.value(TagFilterCodec.INSTANCE, TagFilterCodec.ZERO);
+            return GoRegexp.compile(expected.expression()).isFoundIn(tags.getOrDefault(expected.tag(), ""));
         }
         return false;
     }

@@ -6,13 +6,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Buffers the latest intent for each member that is not known yet (wire-gossip.md 7.5). Holds at most {@value #MOST}
+ * Buffers the latest intent for each member that is not known yet (wire-gossip.md 7.5). Holds at most {@value #MAX_INTENTS}
  * intents. Confined to the pool's thread.
  */
 final class RecentIntents {
 
     /** Bounds memory use, because a peer can send intents for any number of invented names. */
-    static final int MOST = 65_536;
+    static final int MAX_INTENTS = 65_536;
 
     /**
      * @param leaves true for a leave intent, false for a join intent
@@ -27,7 +27,7 @@ final class RecentIntents {
         if (known != null && !LamportClock.isBefore(known.time(), time)) {
             return false;
         }
-        if (known == null && intents.size() >= MOST) {
+        if (known == null && intents.size() >= MAX_INTENTS) {
             return false;
         }
         intents.put(name, new Intent(leaves, time, nowNanos));

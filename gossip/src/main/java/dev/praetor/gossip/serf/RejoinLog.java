@@ -120,7 +120,7 @@ final class RejoinLog {
     }
 
     /** Resumes recording members after a temporary leave. */
-    void comeBack() {
+    void rejoin() {
         leaving = false;
     }
 

@@ -34,23 +34,23 @@ final class Relays {
     }
 
     /** Sends a response through as many members as the query's relay factor. */
-    void send(QueryMessage query, InetSocketAddress source, byte[] answer) {
-        int wanted = query.relayFactor();
-        if (wanted <= 0 || core.members.size() < wanted + 1) {
+    void send(QueryMessage query, InetSocketAddress source, byte[] response) {
+        int expected = query.relayFactor();
+        if (expected <= 0 || core.members.size() < expected + 1) {
             return;
         }
         RelayAddress address = new RelayAddress(Bytes.wrap(source.getAddress().getAddress()), source.getPort(), "");
-        byte[] message = Messages.encodeRelay(new RelayHeader(address, query.sourceNode()), answer);
+        byte[] message = Messages.encodeRelay(new RelayHeader(address, query.sourceNode()), response);
         if (message.length > LIMIT) {
             core.log.error("serf: Failed to relay response: relayed response exceeds limit of {} bytes", LIMIT);
             return;
         }
-        for (KnownMember each : others(wanted)) {
+        for (KnownMember each : others(expected)) {
             core.membership().send(each.member.address(), message);
         }
     }
 
-    private List<KnownMember> others(int wanted) {
+    private List<KnownMember> others(int expected) {
         List<KnownMember> able = new ArrayList<>();
         for (KnownMember each : core.members.all()) {
             if (each.status() == MemberStatus.ALIVE
@@ -60,7 +60,7 @@ final class Relays {
             }
         }
         Collections.shuffle(able, Random.from(core.random));
-        return able.subList(0, Math.min(wanted, able.size()));
+        return able.subList(0, Math.min(expected, able.size()));
     }
 
     /**

@@ -11,7 +11,7 @@ interface Responder {
      * Responds to a query, immediately or later.
      *
      * @param payload the query payload
-     * @param answer receives the encoded response on the pool's thread; not called if there is no response
+     * @param response receives the encoded response on the pool's thread; not called if there is no response
      */
-    void respond(Bytes payload, Consumer<byte[]> answer);
+    void respond(Bytes payload, Consumer<byte[]> response);
 }

@@ -2,7 +2,7 @@ package dev.praetor.gossip.serf;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.time.Timers;
-import dev.praetor.gossip.serf.message.QueryAnswer;
+import dev.praetor.gossip.serf.message.QueryResponse;
 import dev.praetor.model.wire.Unsigned;
 import java.util.HashSet;
 import java.util.Set;
@@ -13,15 +13,15 @@ final class RunningQuery {
 
     final @Unsigned long time;
     final @Unsigned long id;
-    private final SerfQuery.Answers answers;
-    private final Set<String> answered = new HashSet<>();
+    private final SerfQuery.Answers responses;
+    private final Set<String> responded = new HashSet<>();
     private Timers.@Nullable Timeout deadline;
     private boolean done;
 
-    RunningQuery(@Unsigned long time, @Unsigned long id, SerfQuery.Answers answers) {
+    RunningQuery(@Unsigned long time, @Unsigned long id, SerfQuery.Answers responses) {
         this.time = time;
         this.id = id;
-        this.answers = answers;
+        this.responses = responses;
     }
 
     void deadline(Timers.Timeout timeout) {
@@ -29,13 +29,13 @@ final class RunningQuery {
     }
 
     /** Handles a response and returns whether the query is now complete. */
-    boolean take(QueryAnswer answer) {
-        if (done || answer.isAcknowledgement() || !answered.add(answer.from())) {
+    boolean take(QueryResponse response) {
+        if (done || response.isAcknowledgement() || !responded.add(response.from())) {
             return false;
         }
-        Bytes payload = answer.payload();
-        answers.accept(new SerfQuery.Answer(answer.from(), payload == null ? Bytes.EMPTY : payload));
-        return answers.isComplete();
+        Bytes payload = response.payload();
+        responses.accept(new SerfQuery.Answer(response.from(), payload == null ? Bytes.EMPTY : payload));
+        return responses.isComplete();
     }
 
     void finish() {
@@ -46,6 +46,6 @@ final class RunningQuery {
         if (deadline != null) {
             deadline.cancel();
         }
-        answers.done();
+        responses.done();
     }
 }

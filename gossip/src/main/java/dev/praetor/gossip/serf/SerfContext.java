@@ -68,7 +68,7 @@ final class SerfContext {
     }
 
     /** Returns to the alive phase after a temporary leave. */
-    void comeBack() {
+    void rejoin() {
         phase = Phase.ALIVE;
     }
 

@@ -11,10 +11,10 @@ import dev.praetor.gossip.serf.message.LeaveIntent;
 import dev.praetor.gossip.serf.message.LeaveIntentCodec;
 import dev.praetor.gossip.serf.message.MessageType;
 import dev.praetor.gossip.serf.message.Messages;
-import dev.praetor.gossip.serf.message.QueryAnswer;
-import dev.praetor.gossip.serf.message.QueryAnswerCodec;
 import dev.praetor.gossip.serf.message.QueryMessage;
 import dev.praetor.gossip.serf.message.QueryMessageCodec;
+import dev.praetor.gossip.serf.message.QueryResponse;
+import dev.praetor.gossip.serf.message.QueryResponseCodec;
 import dev.praetor.gossip.swim.Delegate;
 import dev.praetor.gossip.swim.Node;
 import dev.praetor.model.wire.MsgpackException;
@@ -132,9 +132,9 @@ final class SerfDelegate implements Delegate {
                 }
             }
             case QUERY_RESPONSE -> {
-                QueryAnswer answer = Messages.decode(message, QueryAnswerCodec.INSTANCE);
-                core.log.debug("serf: messageQueryResponseType: {}", answer.from());
-                queries.receive(answer);
+                QueryResponse response = Messages.decode(message, QueryResponseCodec.INSTANCE);
+                core.log.debug("serf: messageQueryResponseType: {}", response.from());
+                queries.receive(response);
             }
             case RELAY -> relays.forward(message);
             default -> core.log.warn("serf: Received message of unknown type: {}", type.number());
@@ -194,18 +194,18 @@ final class SerfDelegate implements Delegate {
     }
 
     @Override
-    public @Nullable String refuseMerge(List<Node> nodes) {
+    public @Nullable String rejectMerge(List<Node> nodes) {
         for (Node node : nodes) {
             if (node.meta().length > Tags.LIMIT) {
                 return Tags.TOO_LONG;
             }
         }
-        return core.settings.rule().refuse(nodes.stream().map(this::described).toList());
+        return core.settings.rule().reject(nodes.stream().map(this::described).toList());
     }
 
     @Override
-    public @Nullable String refuseAlive(Node node) {
-        return refuseMerge(List.of(node));
+    public @Nullable String rejectAlive(Node node) {
+        return rejectMerge(List.of(node));
     }
 
     private Member described(Node node) {

@@ -28,9 +28,9 @@ final class SerfLeave {
     }
 
     /** See {@link dev.praetor.gossip.Pool#present}. */
-    void present(boolean wanted) {
-        present = wanted;
-        if (!wanted && core.phase() == Phase.ALIVE) {
+    void present(boolean expected) {
+        present = expected;
+        if (!expected && core.phase() == Phase.ALIVE) {
             temporary = true;
             begin().whenDone(outcome -> rejoinIfRequested());
             return;
@@ -43,14 +43,14 @@ final class SerfLeave {
             return;
         }
         temporary = false;
-        core.comeBack();
-        rejoinLog.comeBack();
+        core.rejoin();
+        rejoinLog.rejoin();
         for (KnownMember known : core.members.all()) {
             if (known.status() == MemberStatus.ALIVE) {
                 rejoinLog.alive(known.member);
             }
         }
-        core.membership().comeBack();
+        core.membership().rejoin();
         intents.announce(core.clock.time());
     }
 
@@ -75,16 +75,16 @@ final class SerfLeave {
         PendingReply<Void> done = new PendingReply<>();
         core.phase(Phase.LEAVING);
         rejoinLog.leave();
-        Once told = new Once(() -> leaveMemberlist(done));
+        Once notified = new Once(() -> leaveMemberlist(done));
         Timers.Timeout timeout = core.thread.schedule(core.settings.timings().broadcastTimeout(), () -> {
-            if (!told.isDone()) {
+            if (!notified.isDone()) {
                 core.log.warn("serf: timeout while waiting for graceful leave");
             }
-            told.run();
+            notified.run();
         });
         intents.leaveSelf(() -> {
             timeout.cancel();
-            told.run();
+            notified.run();
         });
         return done;
     }

@@ -94,13 +94,13 @@ public final class SerfPools {
     }
 
     private static MemberlistSettings advertised(MemberlistSettings settings, InetSocketAddress listening) {
-        InetSocketAddress wanted = settings.advertised();
-        if (wanted.getPort() != 0) {
+        InetSocketAddress expected = settings.advertised();
+        if (expected.getPort() != 0) {
             return settings;
         }
         return new MemberlistSettings(
                 settings.name(),
-                new InetSocketAddress(wanted.getAddress(), listening.getPort()),
+                new InetSocketAddress(expected.getAddress(), listening.getPort()),
                 settings.tuning(),
                 settings.pace(),
                 settings.security(),

@@ -16,7 +16,7 @@ final class AckHandlers {
         void acknowledged(Ack ack, long arrivedNanos);
 
         /** Called for a nack, which means that an indirect ping got no response. */
-        default void refused() {}
+        default void rejected() {}
     }
 
     /** The limit on concurrent indirect pings for other nodes. Further requests are dropped. */
@@ -47,7 +47,7 @@ final class AckHandlers {
     void take(Nack nack) {
         @Nullable Waiter waiter = waiters.get(nack.seqNo());
         if (waiter != null) {
-            waiter.refused();
+            waiter.rejected();
         }
     }
 }

@@ -73,7 +73,7 @@ final class AliveRule {
                 meta.array(),
                 Node.State.ALIVE,
                 NodeRecord.versions(versions));
-        String rejection = context.delegate.refuseAlive(offered);
+        String rejection = context.delegate.rejectAlive(offered);
         if (rejection != null) {
             ignore(alive, rejection);
             return;
@@ -192,7 +192,7 @@ final class AliveRule {
      * Called when a node is dead or has left. Applies any recent alive message from the same agent at a new address,
      * which was rejected while the node could still have been alive at the old one.
      */
-    void lookElsewhere(NodeRecord gone) {
+    void probeOtherAddress(NodeRecord gone) {
         Alive elsewhere = gone.takeElsewhere(DEAD_NODE_RECLAIM, context.thread.nanoTime());
         if (elsewhere != null) {
             apply(elsewhere);
@@ -233,7 +233,7 @@ final class AliveRule {
             Alive alive, NodeRecord known, Node offered, Bytes meta, Bytes versions, @Nullable Runnable onSent) {
         Node.State before = known.state();
         boolean described = !meta.equals(known.meta());
-        context.news.add(known.name, Messages.encode(alive), onSent);
+        context.broadcasts.add(known.name, Messages.encode(alive), onSent);
         known.describe(offered.address(), meta, versions, alive.incarnation());
         if (before != Node.State.ALIVE) {
             known.state(Node.State.ALIVE, context.thread.nanoTime());

@@ -48,12 +48,12 @@ final class DeadRule {
             context.log.warn("Refuting a dead message (from: " + dead.from() + ")");
             return;
         }
-        context.news.add(node.name, Messages.encode(dead), onSent);
+        context.broadcasts.add(node.name, Messages.encode(dead), onSent);
         context.observer.count(MemberlistObserver.Counter.DEAD_MESSAGES, 1);
         node.incarnation(dead.incarnation());
         boolean voluntary = dead.node().equals(dead.from());
         node.state(voluntary ? Node.State.LEFT : Node.State.DEAD, context.thread.nanoTime());
         context.delegate.left(node.view());
-        alive.lookElsewhere(node);
+        alive.probeOtherAddress(node);
     }
 }

@@ -50,11 +50,11 @@ public interface Delegate {
 
     /** Returns the reason to reject the nodes of a join push/pull, or {@code null} to accept them. */
     @Nullable
-    String refuseMerge(List<Node> nodes);
+    String rejectMerge(List<Node> nodes);
 
     /** Returns the reason to reject an alive message, or {@code null} to accept it. */
     @Nullable
-    String refuseAlive(Node node);
+    String rejectAlive(Node node);
 
     /** Returns the payload for a ping ack. */
     byte[] acknowledgement();

@@ -25,12 +25,12 @@ public final class Formulas {
     }
 
     /**
-     * Returns the time left for a suspicion with {@code confirmed} of {@code wanted} confirmations. Negative if it has
+     * Returns the time left for a suspicion with {@code confirmed} of {@code expected} confirmations. Negative if it has
      * expired.
      */
     static Duration suspicionRemaining(
-            int confirmed, int wanted, Duration elapsed, Duration shortest, Duration longest) {
-        double share = Math.log(confirmed + 1.0) / Math.log(wanted + 1.0);
+            int confirmed, int expected, Duration elapsed, Duration shortest, Duration longest) {
+        double share = Math.log(confirmed + 1.0) / Math.log(expected + 1.0);
         double seconds = seconds(longest) - share * (seconds(longest) - seconds(shortest));
         Duration timeout = Duration.ofMillis((long) Math.floor(1000 * seconds));
         return (timeout.compareTo(shortest) < 0 ? shortest : timeout).minus(elapsed);

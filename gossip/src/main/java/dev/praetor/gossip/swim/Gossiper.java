@@ -17,7 +17,7 @@ final class Gossiper {
     void tick() {
         long started = context.thread.nanoTime();
         for (NodeRecord node : context.nodes.some(context.settings.tuning().gossipNodes(), this::isTarget)) {
-            if (!sender.sendNews(node)) {
+            if (!sender.sendBroadcasts(node)) {
                 break;
             }
         }

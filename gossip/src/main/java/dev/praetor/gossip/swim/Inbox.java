@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Inbox {
 
     /** The capacity of each queue. */
-    static final int MOST_WAITING = 1024;
+    static final int MAX_WAITING = 1024;
 
     /** The number of messages to handle before yielding to other tasks. */
     private static final int BATCH_SIZE = 128;
@@ -47,7 +47,7 @@ final class Inbox {
     boolean add(Arrived arrived) {
         synchronized (this) {
             Deque<Arrived> queue = queue(arrived.message());
-            if (queue.size() >= MOST_WAITING) {
+            if (queue.size() >= MAX_WAITING) {
                 return false;
             }
             queue.addLast(arrived);

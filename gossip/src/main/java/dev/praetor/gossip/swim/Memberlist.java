@@ -114,7 +114,7 @@ public final class Memberlist implements ManagedMembership {
 
         @Override
         public void damaged(Transport.IncomingStream stream, CodecException cause) {
-            streams.refuse(stream, cause);
+            streams.reject(stream, cause);
         }
     }
 
@@ -126,11 +126,11 @@ public final class Memberlist implements ManagedMembership {
         tickers.forEach(Ticker::start);
     }
 
-    private void announce(@Nullable Runnable told) {
-        byte[] meta = context.delegate.meta(PoolContext.MOST_META);
-        if (meta.length > PoolContext.MOST_META) {
+    private void announce(@Nullable Runnable notified) {
+        byte[] meta = context.delegate.meta(PoolContext.MAX_META);
+        if (meta.length > PoolContext.MAX_META) {
             throw new IllegalStateException(
-                    "the delegate's meta of " + meta.length + " bytes is longer than " + PoolContext.MOST_META);
+                    "the delegate's meta of " + meta.length + " bytes is longer than " + PoolContext.MAX_META);
         }
         InetSocketAddress where = context.settings.advertised();
         alive.announce(
@@ -141,11 +141,11 @@ public final class Memberlist implements ManagedMembership {
                         where.getPort(),
                         Bytes.wrap(meta.clone()),
                         PoolContext.VERSIONS),
-                told);
+                notified);
     }
 
     private void checkQueue() {
-        context.observer.sample(MemberlistObserver.Distribution.QUEUED_BROADCASTS, context.news.size());
+        context.observer.sample(MemberlistObserver.Distribution.QUEUED_BROADCASTS, context.broadcasts.size());
     }
 
     @Override
@@ -177,7 +177,7 @@ public final class Memberlist implements ManagedMembership {
 
     @Override
     public Reply<Void> leave() {
-        return told("timeout waiting for leave broadcast", finished -> {
+        return withCallback("timeout waiting for leave broadcast", finished -> {
             if (context.isLeaving()) {
                 finished.run();
                 return;
@@ -188,20 +188,20 @@ public final class Memberlist implements ManagedMembership {
     }
 
     @Override
-    public void comeBack() {
+    public void rejoin() {
         later(() -> {
-            context.comeBack();
+            context.rejoin();
             announce(null);
         });
     }
 
     @Override
     public Reply<Void> updateMeta() {
-        return told("timeout waiting for update broadcast", this::announce);
+        return withCallback("timeout waiting for update broadcast", this::announce);
     }
 
     /** Broadcasts a message about the local node. Completes immediately if there are no other live nodes. */
-    private Reply<Void> told(String timeoutMessage, Consumer<Runnable> broadcast) {
+    private Reply<Void> withCallback(String timeoutMessage, Consumer<Runnable> broadcast) {
         PendingReply<Void> reply = new PendingReply<>();
         later(() -> {
             Timers.Timeout timeout = context.thread.schedule(

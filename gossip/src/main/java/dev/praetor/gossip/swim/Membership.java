@@ -39,7 +39,7 @@ public interface Membership {
     Reply<Void> leave();
 
     /** Rejoins after a {@link #leave} has completed. */
-    void comeBack();
+    void rejoin();
 
     /**
      * Broadcasts the current {@link Delegate#meta}, and completes when the broadcast has finished. On timeout it fails

@@ -20,7 +20,7 @@ import java.net.InetSocketAddress;
 final class PacketReceiver {
 
     /** The handlers for the messages that packets carry. */
-    record Rules(PingRule ping, AckHandlers answers, AliveRule alive, SuspectRule suspect, DeadRule dead) {}
+    record Rules(PingRule ping, AckHandlers responses, AliveRule alive, SuspectRule suspect, DeadRule dead) {}
 
     private final PoolContext context;
     private final PacketReader reader;
@@ -44,7 +44,7 @@ final class PacketReceiver {
             }
 
             @Override
-            public void refused(String text) {
+            public void rejected(String text) {
                 context.log.error(text);
             }
 
@@ -92,8 +92,8 @@ final class PacketReceiver {
         switch (arrived.message()) {
             case Ping ping -> rules.ping().apply(ping, arrived.from());
             case IndirectPing ping -> rules.ping().apply(ping, arrived.from());
-            case Ack ack -> rules.answers().take(ack, arrived.nanos());
-            case Nack nack -> rules.answers().take(nack);
+            case Ack ack -> rules.responses().take(ack, arrived.nanos());
+            case Nack nack -> rules.responses().take(nack);
             case Alive alive -> rules.alive().apply(alive);
             case Suspect suspect -> rules.suspect().apply(suspect);
             case Dead dead -> rules.dead().apply(dead);

@@ -39,7 +39,7 @@ final class PacketSender {
         byte[] encoded = Messages.encode(message);
         List<byte[]> parts = new ArrayList<>();
         parts.add(encoded);
-        parts.addAll(news(BUDGET - encoded.length - Compound.HEADER - writer.overhead()));
+        parts.addAll(broadcasts(BUDGET - encoded.length - Compound.HEADER - writer.overhead()));
         if (parts.size() == 1) {
             raw(address, encoded, false);
             return;
@@ -55,8 +55,8 @@ final class PacketSender {
     }
 
     /** Sends only broadcasts to a node. Returns false if none are pending. */
-    boolean sendNews(NodeRecord node) {
-        List<byte[]> parts = news(BUDGET - Compound.HEADER - writer.overhead());
+    boolean sendBroadcasts(NodeRecord node) {
+        List<byte[]> parts = broadcasts(BUDGET - Compound.HEADER - writer.overhead());
         if (parts.isEmpty()) {
             return false;
         }
@@ -76,8 +76,8 @@ final class PacketSender {
     }
 
     /** Collects pending broadcasts, first from memberlist and then from the delegate. */
-    private List<byte[]> news(int room) {
-        List<byte[]> parts = context.news.take(Compound.PER_PART, room);
+    private List<byte[]> broadcasts(int room) {
+        List<byte[]> parts = context.broadcasts.take(Compound.PER_PART, room);
         int left = room;
         for (byte[] part : parts) {
             left -= part.length + Compound.PER_PART;

@@ -16,7 +16,7 @@ final class PoolContext {
     static final Bytes VERSIONS = Bytes.wrap(new byte[] {1, 5, 2, 2, 5, 4});
 
     /** The maximum size of node metadata, in bytes. */
-    static final int MOST_META = 512;
+    static final int MAX_META = 512;
 
     final MemberlistSettings settings;
     final Delegate delegate;
@@ -25,7 +25,7 @@ final class PoolContext {
     final MemberlistObserver observer;
     final PoolLog log;
     final NodeTable nodes;
-    final TransmitQueue news;
+    final TransmitQueue broadcasts;
     final Awareness awareness;
     private long incarnation;
     private long sequence;
@@ -45,7 +45,7 @@ final class PoolContext {
         this.observer = observer;
         this.log = new PoolLog(settings.logger());
         this.nodes = new NodeTable(random);
-        this.news = new TransmitQueue(nodes::size, settings.tuning().retransmitMultiplier());
+        this.broadcasts = new TransmitQueue(nodes::size, settings.tuning().retransmitMultiplier());
         this.awareness = new Awareness(observer);
     }
 
@@ -83,7 +83,7 @@ final class PoolContext {
         leaving = true;
     }
 
-    void comeBack() {
+    void rejoin() {
         leaving = false;
     }
 

@@ -85,7 +85,7 @@ final class Probe implements AckHandlers.Waiter {
     }
 
     @Override
-    public void refused() {
+    public void rejected() {
         nacks++;
     }
 

@@ -20,7 +20,7 @@ final class Refutation {
         NodeRecord self = context.self();
         self.incarnation(context.nextIncarnation(accused));
         context.awareness.change(1);
-        context.news.add(GoAddress.text(self.address().getAddress()), Messages.encode(current()), null);
+        context.broadcasts.add(GoAddress.text(self.address().getAddress()), Messages.encode(current()), null);
     }
 
     /** Returns an alive message for the local node's current incarnation. */

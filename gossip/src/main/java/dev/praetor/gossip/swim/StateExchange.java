@@ -61,15 +61,15 @@ final class StateExchange {
      */
     void exchange(InetSocketAddress address, boolean join, Consumer<@Nullable String> done) {
         PushPull local = merge.local(join);
-        streams.ask(address, local, context.settings.pace().streamTimeout(), answer -> {
-            if (answer.message() instanceof PushPull remote) {
+        streams.call(address, local, context.settings.pace().streamTimeout(), response -> {
+            if (response.message() instanceof PushPull remote) {
                 done.accept(mergeResponse(remote, address, join));
                 return;
             }
             done.accept(
-                    answer.message() == null
-                            ? answer.reason()
-                            : "received invalid msgType (" + answer.message().type() + "), expected pushPullMsg (6) "
+                    response.message() == null
+                            ? response.reason()
+                            : "received invalid msgType (" + response.message().type() + "), expected pushPullMsg (6) "
                                     + PoolLog.from(address));
         });
     }
@@ -89,7 +89,7 @@ final class StateExchange {
     }
 
     /** Responds to an inbound push/pull, then merges the remote state. */
-    void answer(Transport.IncomingStream stream, PushPull remote) {
+    void response(Transport.IncomingStream stream, PushPull remote) {
         if (pending >= MAX_PENDING) {
             context.log.error("Too many pending push/pull requests");
             stream.close();
@@ -97,7 +97,7 @@ final class StateExchange {
         }
         pending++;
         PushPull local = merge.local(remote.join());
-        stream.answer(() -> streams.write(local), () -> context.thread.execute(() -> pending--));
+        stream.response(() -> streams.write(local), () -> context.thread.execute(() -> pending--));
         String failure = merge.merge(remote, null);
         if (failure != null) {
             context.log.error("Failed push/pull merge: " + failure + " " + PoolLog.from(stream.from()));

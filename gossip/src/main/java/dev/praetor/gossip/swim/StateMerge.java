@@ -54,12 +54,12 @@ final class StateMerge {
      */
     @Nullable
     String merge(PushPull remote, @Nullable InetSocketAddress dialed) {
-        String refusal = versions.refusal(remote.nodes());
-        if (refusal == null && remote.join()) {
-            refusal = unmergeable(remote.nodes());
+        String rejection = versions.rejection(remote.nodes());
+        if (rejection == null && remote.join()) {
+            rejection = unmergeable(remote.nodes());
         }
-        if (refusal != null) {
-            return refusal;
+        if (rejection != null) {
+            return rejection;
         }
         remote.nodes().forEach(node -> merge(node, dialed));
         if (!remote.userState().isEmpty()) {
@@ -84,7 +84,7 @@ final class StateMerge {
                     state(state),
                     NodeRecord.versions(sixBytes(state.vsn()))));
         }
-        return context.delegate.refuseMerge(nodes);
+        return context.delegate.rejectMerge(nodes);
     }
 
     private static Node.State state(NodeState node) {

@@ -26,14 +26,14 @@ final class StreamPing {
      */
     void ping(NodeRecord node, Ping ping, Duration interval, Duration timeout, Consumer<Boolean> done) {
         String name = node.name;
-        streams.ask(node.address(), ping, timeout, answer -> {
-            boolean right = answer.message() instanceof Ack ack && ack.seqNo() == ping.seqNo();
-            if (!right && answer.connected()) {
-                String reason = answer.reason();
+        streams.call(node.address(), ping, timeout, response -> {
+            boolean right = response.message() instanceof Ack ack && ack.seqNo() == ping.seqNo();
+            if (!right && response.connected()) {
+                String reason = response.reason();
                 String waited = reason.endsWith("i/o timeout") ? "timeout " + GoDuration.format(interval) + ": " : "";
                 context.log.error("Failed fallback TCP ping: " + waited + reason);
             } else if (!right && context.log.isDebug()) {
-                context.log.debug("Failed fallback TCP ping: " + answer.reason() + " to " + name);
+                context.log.debug("Failed fallback TCP ping: " + response.reason() + " to " + name);
             }
             done.accept(right);
         });

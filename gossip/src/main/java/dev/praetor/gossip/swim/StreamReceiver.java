@@ -32,14 +32,14 @@ final class StreamReceiver {
         try {
             handle(stream, streams.read(bytes));
         } catch (CodecException cause) {
-            refuse(stream, cause);
+            reject(stream, cause);
         }
     }
 
     private void handle(Transport.IncomingStream stream, Message message) {
         switch (message) {
-            case Ping ping -> answer(stream, ping);
-            case PushPull remote -> onThread(stream, () -> exchanges.answer(stream, remote));
+            case Ping ping -> response(stream, ping);
+            case PushPull remote -> onThread(stream, () -> exchanges.response(stream, remote));
             case UserMessage user -> {
                 stream.close();
                 onThread(stream, () -> context.delegate.message(user.content().array(), stream.from()));
@@ -61,17 +61,17 @@ final class StreamReceiver {
         });
     }
 
-    private void answer(Transport.IncomingStream stream, Ping ping) {
+    private void response(Transport.IncomingStream stream, Ping ping) {
         if (!ping.node().isEmpty() && !context.isSelf(ping.node())) {
             context.log.warn("Got ping for unexpected node " + ping.node() + " " + PoolLog.from(stream.from()));
             stream.close();
             return;
         }
-        stream.answer(() -> streams.write(new Ack(ping.seqNo(), null)), StreamReceiver::nothing);
+        stream.response(() -> streams.write(new Ack(ping.seqNo(), null)), StreamReceiver::nothing);
     }
 
     /** Rejects a message, sending the reason to the peer unless the error is only to be logged. */
-    void refuse(Transport.IncomingStream stream, CodecException cause) {
+    void reject(Transport.IncomingStream stream, CodecException cause) {
         String logged = cause.logged();
         if (logged != null) {
             if (!logged.isEmpty()) {
@@ -82,7 +82,7 @@ final class StreamReceiver {
         }
         String reason = String.valueOf(cause.getMessage());
         context.log.error("failed to receive: " + reason + " " + PoolLog.from(stream.from()));
-        stream.answer(() -> streams.write(new ErrorMessage(reason)), StreamReceiver::nothing);
+        stream.response(() -> streams.write(new ErrorMessage(reason)), StreamReceiver::nothing);
     }
 
     private static void nothing() {}

@@ -46,26 +46,27 @@ final class Streams {
 
     /** Decodes a message. */
     Message read(byte[] bytes) throws CodecException {
-        if (bytes.length > StreamReader.MOST / 10 * 6) {
-            context.log.warn("Remote node state size is (" + bytes.length + ") limit is (" + StreamReader.MOST + ")");
+        if (bytes.length > StreamReader.MAX_BYTES / 10 * 6) {
+            context.log.warn(
+                    "Remote node state size is (" + bytes.length + ") limit is (" + StreamReader.MAX_BYTES + ")");
         }
         return reader.read(bytes);
     }
 
     /** Sends a message and passes the response to {@code done}. */
-    void ask(InetSocketAddress address, Message message, Duration timeout, Consumer<Answer> done) {
+    void call(InetSocketAddress address, Message message, Duration timeout, Consumer<Answer> done) {
         context.observer.count(MemberlistObserver.Counter.STREAMS_OPENED, 1);
         transport.exchange(address, () -> write(message), true, timeout, result -> {
-            Answer answer = answer(result);
+            Answer response = response(result);
             context.thread.execute(() -> {
                 if (!context.isClosed()) {
-                    done.accept(answer);
+                    done.accept(response);
                 }
             });
         });
     }
 
-    private Answer answer(Transport.ExchangeResult result) {
+    private Answer response(Transport.ExchangeResult result) {
         return switch (result) {
             case Transport.ExchangeResult.Failed(boolean connected, String reason) ->
                 new Answer(null, connected, reason);

@@ -31,7 +31,7 @@ final class SuspectRule {
         Suspicion running = node.suspicion();
         if (running != null) {
             if (running.confirm(suspect.from())) {
-                context.news.add(node.name, Messages.encode(suspect), null);
+                context.broadcasts.add(node.name, Messages.encode(suspect), null);
             }
             return;
         }
@@ -43,7 +43,7 @@ final class SuspectRule {
             context.log.warn("Refuting a suspect message (from: " + suspect.from() + ")");
             return;
         }
-        context.news.add(node.name, Messages.encode(suspect), null);
+        context.broadcasts.add(node.name, Messages.encode(suspect), null);
         context.observer.count(MemberlistObserver.Counter.SUSPECT_MESSAGES, 1);
         node.incarnation(suspect.incarnation());
         node.state(Node.State.SUSPECT, context.thread.nanoTime());
@@ -55,12 +55,12 @@ final class SuspectRule {
     private Suspicion.Limits limits() {
         GossipTuning tuning = context.settings.tuning();
         int nodes = context.nodes.size();
-        int wanted = tuning.suspicionMultiplier() - 2;
-        if (nodes - 2 < wanted) {
-            wanted = 0;
+        int expected = tuning.suspicionMultiplier() - 2;
+        if (nodes - 2 < expected) {
+            expected = 0;
         }
         Duration shortest = Formulas.suspicionTimeout(tuning.suspicionMultiplier(), nodes, tuning.probeInterval());
-        return new Suspicion.Limits(Math.max(0, wanted), shortest, shortest.multipliedBy(MAX_TIMEOUT_MULTIPLIER));
+        return new Suspicion.Limits(Math.max(0, expected), shortest, shortest.multipliedBy(MAX_TIMEOUT_MULTIPLIER));
     }
 
     private void expired(NodeRecord node, Suspicion.Limits limits, int confirmations) {

@@ -52,7 +52,7 @@ public interface Transport extends AutoCloseable {
     sealed interface ExchangeResult {
 
         /** The response bytes, which are empty if no response was expected. */
-        record Answered(byte[] answer) implements ExchangeResult {}
+        record Answered(byte[] response) implements ExchangeResult {}
 
         /** A failed exchange. {@code connected} is true if the connection was established. */
         record Failed(boolean connected, String reason) implements ExchangeResult {}
@@ -79,7 +79,7 @@ public interface Transport extends AutoCloseable {
         void damaged(IncomingStream stream, CodecException cause);
     }
 
-    /** An inbound stream. Close it by calling exactly one of {@link #answer} and {@link #close}. Thread-safe. */
+    /** An inbound stream. Close it by calling exactly one of {@link #response} and {@link #close}. Thread-safe. */
     interface IncomingStream {
 
         InetSocketAddress from();
@@ -90,7 +90,7 @@ public interface Transport extends AutoCloseable {
          * @param message supplies the bytes, on a thread that may block
          * @param closed runs on any thread once the stream is closed
          */
-        void answer(Supplier<byte[]> message, Runnable closed);
+        void response(Supplier<byte[]> message, Runnable closed);
 
         void close();
     }

@@ -35,7 +35,7 @@ final class VersionRule {
         }
 
         @Nullable
-        String refusal(String name, @Nullable Bytes versions) {
+        String rejection(String name, @Nullable Bytes versions) {
             int protocol = current(versions, 2);
             int delegate = current(versions, 5);
             if (protocol < protocolMin || protocol > protocolMax) {
@@ -56,7 +56,7 @@ final class VersionRule {
 
     /** Returns the reason to reject the remote state, or {@code null} if it is compatible. */
     @Nullable
-    String refusal(List<NodeState> remote) {
+    String rejection(List<NodeState> remote) {
         Bounds bounds = new Bounds();
         for (NodeState node : remote) {
             Bytes versions = node.vsn();
@@ -70,15 +70,15 @@ final class VersionRule {
             }
         }
         for (NodeState node : remote) {
-            String refusal = bounds.refusal(node.name(), node.vsn());
-            if (refusal != null) {
-                return refusal;
+            String rejection = bounds.rejection(node.name(), node.vsn());
+            if (rejection != null) {
+                return rejection;
             }
         }
         for (NodeRecord node : nodes.all()) {
-            String refusal = bounds.refusal(node.name, node.versions());
-            if (refusal != null) {
-                return refusal;
+            String rejection = bounds.rejection(node.name, node.versions());
+            if (rejection != null) {
+                return rejection;
             }
         }
         return null;

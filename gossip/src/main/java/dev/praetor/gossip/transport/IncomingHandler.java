@@ -111,7 +111,7 @@ final class IncomingHandler extends ChannelInboundHandlerAdapter implements Inco
             return;
         }
         taken = true;
-        byte[] part = collector.soFar();
+        byte[] part = collector.collectedBytes();
         dispatch(() -> receiver.stream(this, part));
     }
 
@@ -135,7 +135,7 @@ final class IncomingHandler extends ChannelInboundHandlerAdapter implements Inco
     }
 
     @Override
-    public void answer(Supplier<byte[]> message, Runnable closed) {
+    public void response(Supplier<byte[]> message, Runnable closed) {
         ChannelHandlerContext open = context;
         if (open == null) {
             closed.run();

@@ -81,7 +81,7 @@ public final class NettyTransport implements Transport {
     private final InetSocketAddress address;
     private volatile @Nullable Receiver receiver;
 
-    private NettyTransport(String name, InetSocketAddress wanted, Duration streamTimeout, Clock clock)
+    private NettyTransport(String name, InetSocketAddress expected, Duration streamTimeout, Clock clock)
             throws IOException {
         this.streamTimeout = streamTimeout;
         this.clock = clock;
@@ -96,7 +96,7 @@ public final class NettyTransport implements Transport {
         IoHandlerFactory handlers = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         group = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(name, true), handlers);
         try {
-            packets = listen(wanted);
+            packets = listen(expected);
             address = (InetSocketAddress) packets.localAddress();
         } catch (IOException cause) {
             close();
@@ -118,9 +118,9 @@ public final class NettyTransport implements Transport {
         return new NettyTransport(name, address, streamTimeout, clock);
     }
 
-    private Channel listen(InetSocketAddress wanted) throws IOException {
+    private Channel listen(InetSocketAddress expected) throws IOException {
         for (int tries = 1; ; tries++) {
-            Channel streams = bindStreams(wanted);
+            Channel streams = bindStreams(expected);
             try {
                 Channel bound = bindPackets((InetSocketAddress) streams.localAddress());
                 channels.add(streams);
@@ -128,14 +128,14 @@ public final class NettyTransport implements Transport {
                 return bound;
             } catch (IOException cause) {
                 streams.close().awaitUninterruptibly();
-                if (wanted.getPort() != 0 || tries == PORT_TRIES) {
+                if (expected.getPort() != 0 || tries == PORT_TRIES) {
                     throw cause;
                 }
             }
         }
     }
 
-    private Channel bindStreams(InetSocketAddress wanted) throws IOException {
+    private Channel bindStreams(InetSocketAddress expected) throws IOException {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(group)
                 .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
@@ -150,10 +150,10 @@ public final class NettyTransport implements Transport {
                         accept(channel);
                     }
                 });
-        return await(() -> bootstrap.bind(wanted).sync().channel(), "TCP", wanted);
+        return await(() -> bootstrap.bind(expected).sync().channel(), "TCP", expected);
     }
 
-    private Channel bindPackets(InetSocketAddress wanted) throws IOException {
+    private Channel bindPackets(InetSocketAddress expected) throws IOException {
         Bootstrap bootstrap = new Bootstrap()
                 .group(group)
                 .channel(epoll ? EpollDatagramChannel.class : NioDatagramChannel.class)
@@ -165,7 +165,7 @@ public final class NettyTransport implements Transport {
                         ChannelOption.WRITE_BUFFER_WATER_MARK,
                         new WriteBufferWaterMark(MAX_UNSENT_BYTES / 2, MAX_UNSENT_BYTES))
                 .handler(new PacketHandler(clock, this::deliver));
-        return await(() -> bootstrap.bind(wanted).sync().channel(), "UDP", wanted);
+        return await(() -> bootstrap.bind(expected).sync().channel(), "UDP", expected);
     }
 
     /** A blocking bind. */
@@ -173,14 +173,14 @@ public final class NettyTransport implements Transport {
         Channel bind() throws InterruptedException;
     }
 
-    private static Channel await(Binding binding, String network, InetSocketAddress wanted) throws IOException {
+    private static Channel await(Binding binding, String network, InetSocketAddress expected) throws IOException {
         try {
             return binding.bind();
         } catch (InterruptedException cause) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while binding " + wanted, cause);
+            throw new IOException("interrupted while binding " + expected, cause);
         } catch (Exception cause) {
-            throw (BindException) new BindException(NetworkErrors.listen(network, wanted, cause)).initCause(cause);
+            throw (BindException) new BindException(NetworkErrors.listen(network, expected, cause)).initCause(cause);
         }
     }
 

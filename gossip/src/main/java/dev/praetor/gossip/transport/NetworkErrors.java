@@ -13,10 +13,10 @@ final class NetworkErrors {
     private NetworkErrors() {}
 
     /** Returns memberlist's message for a failed bind. */
-    static String listen(String network, InetSocketAddress wanted, Throwable cause) {
-        String host = wanted.getAddress().getHostAddress();
-        return "Failed to start " + network + " listener on \"" + host + "\" port " + wanted.getPort() + ": listen "
-                + network.toLowerCase(Locale.ROOT) + " " + GoAddress.text(wanted) + ": bind: "
+    static String listen(String network, InetSocketAddress expected, Throwable cause) {
+        String host = expected.getAddress().getHostAddress();
+        return "Failed to start " + network + " listener on \"" + host + "\" port " + expected.getPort() + ": listen "
+                + network.toLowerCase(Locale.ROOT) + " " + GoAddress.text(expected) + ": bind: "
                 + SocketErrors.reason(cause);
     }
 

@@ -29,16 +29,16 @@ import org.jspecify.annotations.Nullable;
 final class OutgoingExchange extends ChannelInboundHandlerAdapter {
 
     private final InetSocketAddress to;
-    private final boolean answered;
+    private final boolean responded;
     private final Duration timeout;
     private final Consumer<ExchangeResult> done;
     private final AtomicBoolean finished = new AtomicBoolean();
-    private final StreamCollector collector = new StreamCollector(more -> more <= StreamReader.MOST);
+    private final StreamCollector collector = new StreamCollector(more -> more <= StreamReader.MAX_BYTES);
     private @Nullable Future<?> deadline;
 
-    OutgoingExchange(InetSocketAddress to, boolean answered, Duration timeout, Consumer<ExchangeResult> done) {
+    OutgoingExchange(InetSocketAddress to, boolean responded, Duration timeout, Consumer<ExchangeResult> done) {
         this.to = to;
-        this.answered = answered;
+        this.responded = responded;
         this.timeout = timeout;
         this.done = done;
     }
@@ -73,7 +73,7 @@ final class OutgoingExchange extends ChannelInboundHandlerAdapter {
         channel.writeAndFlush(Unpooled.wrappedBuffer(message)).addListener(written -> {
             if (written.cause() != null) {
                 end(channel, NetworkErrors.read(channel, to, SocketErrors.reason(written.cause())));
-            } else if (!answered) {
+            } else if (!responded) {
                 finish(new ExchangeResult.Answered(new byte[0]));
                 channel.close();
             }

@@ -76,7 +76,7 @@ final class SimulatedExchange implements Transport.IncomingStream {
     }
 
     @Override
-    public void answer(Supplier<byte[]> message, Runnable closed) {
+    public void response(Supplier<byte[]> message, Runnable closed) {
         byte[] bytes = message.get();
         network.schedule(network.delay(), () -> {
             closed.run();

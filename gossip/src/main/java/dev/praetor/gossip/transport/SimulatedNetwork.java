@@ -24,10 +24,10 @@ public final class SimulatedNetwork {
      *
      * @param loss the fraction of packets that are lost, from 0 to 1
      * @param doubled the fraction of packets that are duplicated, from 0 to 1
-     * @param leastDelay the minimum delay of a packet and of each direction of a stream
-     * @param mostDelay the maximum delay, at least {@code leastDelay}
+     * @param minDelay the minimum delay of a packet and of each direction of a stream
+     * @param maxDelay the maximum delay, at least {@code minDelay}
      */
-    public record Conditions(double loss, double doubled, Duration leastDelay, Duration mostDelay) {
+    public record Conditions(double loss, double doubled, Duration minDelay, Duration maxDelay) {
 
         /** No loss, and a delay of 0.5 to 2 ms. */
         public static final Conditions GOOD = new Conditions(0, 0, Duration.ofNanos(500_000), Duration.ofMillis(2));
@@ -126,9 +126,9 @@ public final class SimulatedNetwork {
 
     /** Returns a random delay for one message. */
     Duration delay() {
-        long least = conditions.leastDelay().toNanos();
-        long most = conditions.mostDelay().toNanos();
-        return Duration.ofNanos(least == most ? least : random.nextLong(least, most + 1));
+        long min = conditions.minDelay().toNanos();
+        long max = conditions.maxDelay().toNanos();
+        return Duration.ofNanos(min == max ? min : random.nextLong(min, max + 1));
     }
 
     void sent() {

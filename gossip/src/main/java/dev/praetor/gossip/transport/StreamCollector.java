@@ -29,7 +29,7 @@ final class StreamCollector {
     }
 
     /** Returns the bytes received so far. */
-    byte[] soFar() {
+    byte[] collectedBytes() {
         return Arrays.copyOf(bytes, length);
     }
 

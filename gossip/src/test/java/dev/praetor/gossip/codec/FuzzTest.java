@@ -51,7 +51,7 @@ final class FuzzTest {
         }
 
         @Override
-        public void refused(String text) {
+        public void rejected(String text) {
             errors++;
         }
 

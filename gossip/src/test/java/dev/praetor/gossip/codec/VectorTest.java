@@ -70,7 +70,7 @@ final class VectorTest {
     /** Collects the contents of a packet. */
     private static final class Found implements PacketReader.Sink {
         final List<Message> messages = new ArrayList<>();
-        final List<String> refused = new ArrayList<>();
+        final List<String> rejected = new ArrayList<>();
         final List<String> odd = new ArrayList<>();
 
         @Override
@@ -79,8 +79,8 @@ final class VectorTest {
         }
 
         @Override
-        public void refused(String text) {
-            refused.add(text);
+        public void rejected(String text) {
+            rejected.add(text);
         }
 
         @Override
@@ -108,33 +108,33 @@ final class VectorTest {
         Keyring keyring = keyring(vector);
         Found found = read(keyring, (String) vector.get("hex"));
         List<String> expectedLog = codecLog(vector);
-        assertThat(found.refused).isEqualTo(lines(expectedLog, "[ERROR]"));
+        assertThat(found.rejected).isEqualTo(lines(expectedLog, "[ERROR]"));
         assertThat(found.odd).isEqualTo(lines(expectedLog, "[WARN]"));
-        if (vector.get("decoded") instanceof Map<?, ?> decoded && found.refused.isEmpty()) {
+        if (vector.get("decoded") instanceof Map<?, ?> decoded && found.rejected.isEmpty()) {
             same(leaves(decoded), found.messages);
         }
         if (vector.get("replies") instanceof List<?> replies) {
             for (Object reply : replies) {
                 Map<?, ?> map = (Map<?, ?>) reply;
-                Found answer = read(keyring, (String) map.get("hex"));
-                assertThat(answer.refused).isEmpty();
-                same(leaves(map.get("decoded")), answer.messages);
+                Found response = read(keyring, (String) map.get("hex"));
+                assertThat(response.rejected).isEmpty();
+                same(leaves(map.get("decoded")), response.messages);
             }
         }
     }
 
     /** Returns the recorded log lines that come from decoding rather than from handling. */
     private static List<String> codecLog(Map<String, Object> vector) {
-        List<String> texts = new ArrayList<>();
+        List<String> strings = new ArrayList<>();
         if (vector.get("receiver_log") instanceof List<?> log) {
             for (Object line : log) {
                 String text = (String) line;
                 if (text.matches(".*(unacceptable|empty when|checksum|truncated|not supported|decompress|ecrypt).*")) {
-                    texts.add(text);
+                    strings.add(text);
                 }
             }
         }
-        return texts;
+        return strings;
     }
 
     private static List<String> lines(List<String> log, String level) {

@@ -316,11 +316,11 @@ class ClusterSimulationTest {
         }
         until(Duration.ofMinutes(3), () -> allSee(allAlive()));
         SerfPool pool = members.get("n2").pool;
-        answer(() -> pool.installKey(second, 1));
-        assertThat(answer(() -> pool.listKeys(0)).keys()).isEqualTo(Map.of(first, 6, second, 6));
-        answer(() -> pool.useKey(second, 0));
-        answer(() -> pool.removeKey(first, 0));
-        KeyringResult last = answer(() -> pool.listKeys(5));
+        response(() -> pool.installKey(second, 1));
+        assertThat(response(() -> pool.listKeys(0)).keys()).isEqualTo(Map.of(first, 6, second, 6));
+        response(() -> pool.useKey(second, 0));
+        response(() -> pool.removeKey(first, 0));
+        KeyringResult last = response(() -> pool.listKeys(5));
         assertThat(last.keys()).isEqualTo(Map.of(second, 6));
         assertThat(last.primaryKeys()).isEqualTo(Map.of(second, 6));
         advance(Duration.ofMinutes(1));
@@ -328,15 +328,15 @@ class ClusterSimulationTest {
     }
 
     /** A gossiped query can miss a member, so retry as an operator would. */
-    private KeyringResult answer(Supplier<Reply<KeyringResult>> question) {
+    private KeyringResult response(Supplier<Reply<KeyringResult>> request) {
         for (int attempt = 0; ; attempt++) {
             List<Outcome<KeyringResult>> outcomes = new ArrayList<>();
-            question.get().whenDone(outcomes::add);
+            request.get().whenDone(outcomes::add);
             until(Duration.ofSeconds(10), () -> !outcomes.isEmpty());
-            KeyringResult answer = ((Outcome.Success<KeyringResult>) outcomes.getFirst()).value();
-            if (answer.error().isEmpty() || attempt == 5) {
-                assertThat(answer.error()).isEmpty();
-                return answer;
+            KeyringResult response = ((Outcome.Success<KeyringResult>) outcomes.getFirst()).value();
+            if (response.error().isEmpty() || attempt == 5) {
+                assertThat(response.error()).isEmpty();
+                return response;
             }
         }
     }

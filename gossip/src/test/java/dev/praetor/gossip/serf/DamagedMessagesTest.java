@@ -41,7 +41,7 @@ class DamagedMessagesTest {
             me.receive(message);
             me.delegate.remoteState(message, random.nextBoolean());
             Node strange = FakeCarrier.node("x" + random.nextInt(5), 7005, message);
-            me.delegate.refuseAlive(strange);
+            me.delegate.rejectAlive(strange);
             me.delegate.probed(strange, Duration.ofMillis(1), message);
             me.gossip();
             if (round % 100 == 0) {

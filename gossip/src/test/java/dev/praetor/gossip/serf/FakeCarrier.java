@@ -82,7 +82,7 @@ final class FakeCarrier implements ManagedMembership {
     }
 
     @Override
-    public void comeBack() {}
+    public void rejoin() {}
 
     @Override
     public Reply<Void> updateMeta() {

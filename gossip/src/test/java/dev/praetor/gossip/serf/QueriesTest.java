@@ -14,10 +14,10 @@ import dev.praetor.gossip.serf.message.MemberRecord;
 import dev.praetor.gossip.serf.message.MemberRecordCodec;
 import dev.praetor.gossip.serf.message.MessageType;
 import dev.praetor.gossip.serf.message.Messages;
-import dev.praetor.gossip.serf.message.QueryAnswer;
-import dev.praetor.gossip.serf.message.QueryAnswerCodec;
 import dev.praetor.gossip.serf.message.QueryMessage;
 import dev.praetor.gossip.serf.message.QueryMessageCodec;
+import dev.praetor.gossip.serf.message.QueryResponse;
+import dev.praetor.gossip.serf.message.QueryResponseCodec;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -49,15 +49,15 @@ class QueriesTest {
     void respondsToListKeysLikeConsulWithoutKeyring() {
         byte[] query = Vectors.serfMessages("query-list-keys").getFirst();
         me.receive(query);
-        QueryMessage asked = Messages.decode(query, QueryMessageCodec.INSTANCE);
+        QueryMessage requested = Messages.decode(query, QueryMessageCodec.INSTANCE);
         assertThat(me.carrier.sent).hasSize(1);
-        QueryAnswer answer = answer(me.carrier.sent.getFirst().message());
-        assertThat(answer.id()).isEqualTo(asked.id());
-        assertThat(answer.from()).isEqualTo("me");
+        QueryResponse response = response(me.carrier.sent.getFirst().message());
+        assertThat(response.id()).isEqualTo(requested.id());
+        assertThat(response.from()).isEqualTo("me");
         Bytes real = Messages.decode(
-                        Vectors.serfMessages("query-response-no-keyring").getFirst(), QueryAnswerCodec.INSTANCE)
+                        Vectors.serfMessages("query-response-no-keyring").getFirst(), QueryResponseCodec.INSTANCE)
                 .payload();
-        assertThat(answer.payload()).isEqualTo(real);
+        assertThat(response.payload()).isEqualTo(real);
         assertThat(me.drain()).containsExactly(query);
         me.receive(query.clone());
         assertThat(me.carrier.sent).hasSize(1);
@@ -69,9 +69,9 @@ class QueriesTest {
         TestMember client = new TestMember();
         client.receive(Vectors.serfMessages("query-ack-filter-tag").getFirst());
         assertThat(client.carrier.sent).singleElement().satisfies(sent -> {
-            QueryAnswer answer = answer(sent.message());
-            assertThat(answer.isAcknowledgement()).isTrue();
-            assertThat(answer.payload()).isNull();
+            QueryResponse response = response(sent.message());
+            assertThat(response.isAcknowledgement()).isTrue();
+            assertThat(response.payload()).isNull();
             assertThat(sent.to().getPort()).isEqualTo(18301);
         });
         assertThat(client.drain()).isEmpty();
@@ -136,8 +136,8 @@ class QueriesTest {
         TestMember encrypted = new TestMember(settings -> settings, keyring());
         encrypted.join("a", 7001);
         encrypted.join("b", 7002);
-        List<KeyringResult> answers = new ArrayList<>();
-        encrypted.pool.listKeys(0).whenDone(outcome -> answers.add(value(outcome)));
+        List<KeyringResult> responses = new ArrayList<>();
+        encrypted.pool.listKeys(0).whenDone(outcome -> responses.add(value(outcome)));
         encrypted.thread.run();
         QueryMessage query = Messages.decode(encrypted.drain().getFirst(), QueryMessageCodec.INSTANCE);
         assertThat(query.name()).isEqualTo("_serf_list-keys");
@@ -145,9 +145,9 @@ class QueriesTest {
         assertThat(query.port()).isEqualTo(7000);
         encrypted.receive(keys(query, "a", new KeyResponse(true, "", List.of(KEY, OTHER), OTHER)));
         encrypted.receive(keys(query, "a", new KeyResponse(true, "", List.of(KEY, OTHER), OTHER)));
-        assertThat(answers).isEmpty();
+        assertThat(responses).isEmpty();
         encrypted.receive(keys(query, "b", new KeyResponse(true, "", List.of(KEY), KEY)));
-        assertThat(answers)
+        assertThat(responses)
                 .containsExactly(
                         new KeyringResult(3, 3, 0, Map.of(), Map.of(KEY, 3, OTHER, 1), Map.of(KEY, 2, OTHER, 1), ""));
     }
@@ -156,12 +156,12 @@ class QueriesTest {
     void reportsMissingResponses() throws KeyringException {
         TestMember encrypted = new TestMember(settings -> settings, keyring());
         encrypted.join("a", 7001);
-        List<KeyringResult> answers = new ArrayList<>();
-        encrypted.pool.installKey(OTHER, 0).whenDone(outcome -> answers.add(value(outcome)));
+        List<KeyringResult> responses = new ArrayList<>();
+        encrypted.pool.installKey(OTHER, 0).whenDone(outcome -> responses.add(value(outcome)));
         encrypted.advance(Duration.ofSeconds(4));
-        assertThat(answers).singleElement().satisfies(answer -> {
-            assertThat(answer.error()).isEqualTo("1/2 nodes reported success");
-            assertThat(answer.responses()).isEqualTo(1);
+        assertThat(responses).singleElement().satisfies(response -> {
+            assertThat(response.error()).isEqualTo("1/2 nodes reported success");
+            assertThat(response.responses()).isEqualTo(1);
         });
     }
 
@@ -230,11 +230,11 @@ class QueriesTest {
     void votesLikeConsul() {
         me.join("c2", 18301);
         me.receive(Vectors.serfMessages("conflict-vote-query").getFirst());
-        QueryAnswer answer = answer(me.carrier.sent.getFirst().message());
-        assertThat(MessageType.of(answer.payload().array())).isEqualTo(MessageType.CONFLICT_RESPONSE);
+        QueryResponse response = response(me.carrier.sent.getFirst().message());
+        assertThat(MessageType.of(response.payload().array())).isEqualTo(MessageType.CONFLICT_RESPONSE);
         me.receive(Vectors.serfMessages("query-conflict-unknown").getFirst());
         assertThat(HexFormat.of()
-                        .formatHex(answer(me.carrier.sent.getLast().message())
+                        .formatHex(response(me.carrier.sent.getLast().message())
                                 .payload()
                                 .array()))
                 .isEqualTo("06c0");
@@ -265,8 +265,8 @@ class QueriesTest {
             Bytes vote = Bytes.wrap(Messages.encode(MessageType.CONFLICT_RESPONSE, record, MemberRecordCodec.INSTANCE));
             client.receive(Messages.encode(
                     MessageType.QUERY_RESPONSE,
-                    new QueryAnswer(query.lTime(), query.id(), name, 0, vote),
-                    QueryAnswerCodec.INSTANCE));
+                    new QueryResponse(query.lTime(), query.id(), name, 0, vote),
+                    QueryResponseCodec.INSTANCE));
         }
         client.advance(Duration.ofSeconds(4));
         assertThat(client.carrier.closed).isFalse();
@@ -285,33 +285,33 @@ class QueriesTest {
     }
 
     private static KeyringResult run(TestMember member, String operation, String key) {
-        List<KeyringResult> answers = new ArrayList<>();
+        List<KeyringResult> responses = new ArrayList<>();
         (switch (operation) {
                     case "install" -> member.pool.installKey(key, 0);
                     case "use" -> member.pool.useKey(key, 0);
                     case "remove" -> member.pool.removeKey(key, 0);
                     default -> member.pool.listKeys(0);
                 })
-                .whenDone(outcome -> answers.add(value(outcome)));
+                .whenDone(outcome -> responses.add(value(outcome)));
         member.advance(Duration.ofSeconds(1));
-        return answers.getFirst();
+        return responses.getFirst();
     }
 
     private static KeyringResult value(Outcome<KeyringResult> outcome) {
         return ((Outcome.Success<KeyringResult>) outcome).value();
     }
 
-    private static QueryAnswer answer(byte[] message) {
+    private static QueryResponse response(byte[] message) {
         assertThat(MessageType.of(message)).isEqualTo(MessageType.QUERY_RESPONSE);
-        return Messages.decode(message, QueryAnswerCodec.INSTANCE);
+        return Messages.decode(message, QueryResponseCodec.INSTANCE);
     }
 
     private static byte[] keys(QueryMessage query, String from, KeyResponse response) {
         Bytes payload = Bytes.wrap(Messages.encode(MessageType.KEY_RESPONSE, response, KeyResponseCodec.INSTANCE));
         return Messages.encode(
                 MessageType.QUERY_RESPONSE,
-                new QueryAnswer(query.lTime(), query.id(), from, 0, payload),
-                QueryAnswerCodec.INSTANCE);
+                new QueryResponse(query.lTime(), query.id(), from, 0, payload),
+                QueryResponseCodec.INSTANCE);
     }
 
     private static byte[] query(String name, long time, List<Bytes> filters, long flags, int relays) {

@@ -1,7 +1,7 @@
 package dev.praetor.gossip.serf;
 
-import static dev.praetor.gossip.support.RealPrograms.freePort;
-import static dev.praetor.gossip.support.RealPrograms.output;
+import static dev.praetor.gossip.support.GoBinaries.freePort;
+import static dev.praetor.gossip.support.GoBinaries.output;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,7 +20,7 @@ import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
 import dev.praetor.gossip.codec.Keyring;
-import dev.praetor.gossip.support.RealPrograms;
+import dev.praetor.gossip.support.GoBinaries;
 import dev.praetor.gossip.swim.GossipTuning;
 import dev.praetor.gossip.swim.MemberlistSettings;
 import dev.praetor.model.event.UserEventEncoding;
@@ -57,7 +57,7 @@ final class RealAgentsTest {
     @TempDir
     Path directory;
 
-    private final RealPrograms programs = new RealPrograms();
+    private final GoBinaries programs = new GoBinaries();
     private final List<Pool> pools = new ArrayList<>();
     private final BlockingQueue<UserEvent> events = new LinkedBlockingQueue<>();
     private final SleepingTimers timers = new SleepingTimers("test-timers");
@@ -85,7 +85,7 @@ final class RealAgentsTest {
             lan = freePort(host);
             wan = freePort(host);
             http = freePort(host);
-            List<String> command = RealPrograms.agent(host, http);
+            List<String> command = GoBinaries.agent(host, http);
             command.addAll(List.of("-serf-lan-port=" + lan, "-serf-wan-port=" + wan, "-server-port=" + freePort(host)));
             command.addAll(more);
             process = programs.run(directory, command);
@@ -94,7 +94,7 @@ final class RealAgentsTest {
 
         String cli(String... arguments) {
             List<String> command = new ArrayList<>(List.of(arguments));
-            command.addFirst(RealPrograms.consul());
+            command.addFirst(GoBinaries.consul());
             command.add(2, "-http-addr=" + host + ":" + http);
             return output(command.toArray(String[]::new));
         }
@@ -201,9 +201,9 @@ final class RealAgentsTest {
         assertThat(event).isNotNull();
         assertThat(event.name()).isEqualTo("consul:event:deploy");
         assertThat(UserEventEncoding.decode(event.payload()).payload()).isEqualTo(Bytes.of("hello"));
-        dev.praetor.model.event.UserEvent answer = new dev.praetor.model.event.UserEvent(
+        dev.praetor.model.event.UserEvent response = new dev.praetor.model.event.UserEvent(
                 "22222222-2222-4222-8222-222222222222", "answer", Bytes.of("well"), "", "", "", 1, 0);
-        value(ours.event("consul:event:answer", UserEventEncoding.encode(answer), false));
+        value(ours.event("consul:event:answer", UserEventEncoding.encode(response), false));
         until(() -> assertThat(output(
                         "curl", "-s", "http://" + server.host + ":" + server.http + "/v1/event/list?name=answer"))
                 .contains("22222222-2222-4222-8222-222222222222"));
@@ -272,10 +272,10 @@ final class RealAgentsTest {
         assertThat(server.cli("keyring", "-install=" + OTHER)).doesNotContain("error");
         assertThat(server.cli("keyring", "-use=" + OTHER)).doesNotContain("error");
         assertThat(server.cli("keyring", "-remove=" + KEY)).doesNotContain("error");
-        KeyringResult answer = value(ours.listKeys(0));
-        assertThat(answer.error()).isEmpty();
-        assertThat(answer.keys()).isEqualTo(Map.of(OTHER, 2));
-        assertThat(answer.primaryKeys()).isEqualTo(Map.of(OTHER, 2));
+        KeyringResult response = value(ours.listKeys(0));
+        assertThat(response.error()).isEmpty();
+        assertThat(response.keys()).isEqualTo(Map.of(OTHER, 2));
+        assertThat(response.primaryKeys()).isEqualTo(Map.of(OTHER, 2));
         value(ours.installKey(KEY, 1));
         assertThat(server.cli("keyring", "-list", "-local-only")).contains(KEY + " [2/2]");
         exchangesEvents(server, ours);
@@ -285,7 +285,7 @@ final class RealAgentsTest {
 
     @Test
     void exchangesEventsWithSerf() throws Exception {
-        String serf = RealPrograms.serf();
+        String serf = GoBinaries.serf();
         String host = "127.0.0.89";
         int port = freePort(host);
         int rpc = freePort(host);

@@ -43,7 +43,7 @@ final class TestMember {
     }
 
     TestMember(UnaryOperator<SerfSettings> change, Keyring keyring) {
-        Delegate[] made = new Delegate[1];
+        Delegate[] created = new Delegate[1];
         SerfSettings settings =
                 change.apply(SerfSettings.of("me", Map.of("role", "node"), GossipTuning.LAN, "agent.client.serf.lan"));
         PoolRuntime runtime = new PoolRuntime(
@@ -55,14 +55,14 @@ final class TestMember {
                     runtime,
                     listener(),
                     delegate -> {
-                        made[0] = delegate;
+                        created[0] = delegate;
                         return carrier;
                     },
                     new Member("me", ADDRESS, settings.tags(), MemberStatus.ALIVE, FakeCarrier.VERSIONS));
         } catch (IOException cause) {
             throw new UncheckedIOException(cause);
         }
-        delegate = made[0];
+        delegate = created[0];
         carrier.nodes.put("me", FakeCarrier.node("me", 7000, delegate.meta(512)));
         pool.start();
         thread.run();

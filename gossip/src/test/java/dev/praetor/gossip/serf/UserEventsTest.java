@@ -46,22 +46,22 @@ class UserEventsTest {
 
     @Test
     void rejectsOversizedEventsWithConsulsMessage() {
-        assertThat(refusal("x".repeat(13), 500))
+        assertThat(rejection("x".repeat(13), 500))
                 .isEqualTo("user event exceeds configured limit of 512 bytes before encoding");
-        assertThat(refusal("x", 490))
+        assertThat(rejection("x", 490))
                 .isEqualTo("encoded user event exceeds configured limit of 512 bytes after encoding");
         assertThat(me.events).isEmpty();
     }
 
-    private String refusal(String name, int size) {
-        List<String> refusals = new ArrayList<>();
+    private String rejection(String name, int size) {
+        List<String> rejections = new ArrayList<>();
         me.pool.event(name, new byte[size], false).whenDone(outcome -> {
             if (outcome instanceof Outcome.Failure<Void>(Throwable cause)) {
-                refusals.add(cause.getMessage());
+                rejections.add(cause.getMessage());
             }
         });
         me.thread.run();
-        return refusals.getFirst();
+        return rejections.getFirst();
     }
 
     @Test

@@ -48,17 +48,17 @@ final class InboxTest {
 
     @Test
     void fullQueueDropsMessagesWithoutAffectingOtherQueues() {
-        for (int index = 0; index < Inbox.MOST_WAITING; index++) {
+        for (int index = 0; index < Inbox.MAX_WAITING; index++) {
             assertThat(add(suspect(index))).isTrue();
         }
         assertThat(add(suspect(0))).isFalse();
         assertThat(add(alive(0))).isTrue();
         assertThat(thread).hasSize(1);
         run();
-        assertThat(handled).hasSize(Inbox.MOST_WAITING + 1);
+        assertThat(handled).hasSize(Inbox.MAX_WAITING + 1);
         assertThat(add(suspect(0))).isTrue();
         run();
-        assertThat(handled).hasSize(Inbox.MOST_WAITING + 2);
+        assertThat(handled).hasSize(Inbox.MAX_WAITING + 2);
     }
 
     @Test

@@ -221,7 +221,7 @@ final class MemberlistTest {
     @Test
     void delegateCanRejectNode() {
         Member first = new Member("n1", 1, null);
-        first.delegate.refusal =
+        first.delegate.rejection =
                 node -> node.name().equals("bad") ? "Member 'bad' part of wrong datacenter 'dc9'" : null;
         Member bad = new Member("bad", 2, null);
         assertThat(bad.join(first).reached()).isOne();

@@ -209,7 +209,7 @@ final class RecordedReactionTest {
                 }
 
                 @Override
-                public void refused(String text) {
+                public void rejected(String text) {
                     throw new AssertionError(text);
                 }
 

@@ -17,7 +17,7 @@ class RecordingDelegate implements Delegate {
     final List<String> messages = new ArrayList<>();
     final List<Duration> roundTrips = new ArrayList<>();
     byte[] meta = {};
-    Function<Node, @Nullable String> refusal = node -> null;
+    Function<Node, @Nullable String> rejection = node -> null;
     final List<byte[]> queued = new ArrayList<>();
 
     @Override
@@ -70,9 +70,9 @@ class RecordingDelegate implements Delegate {
     }
 
     @Override
-    public @Nullable String refuseMerge(List<Node> nodes) {
+    public @Nullable String rejectMerge(List<Node> nodes) {
         for (Node node : nodes) {
-            String reason = refusal.apply(node);
+            String reason = rejection.apply(node);
             if (reason != null) {
                 return reason;
             }
@@ -81,8 +81,8 @@ class RecordingDelegate implements Delegate {
     }
 
     @Override
-    public @Nullable String refuseAlive(Node node) {
-        return refusal.apply(node);
+    public @Nullable String rejectAlive(Node node) {
+        return rejection.apply(node);
     }
 
     @Override

@@ -50,12 +50,12 @@ public final class SilentDelegate implements Delegate {
     public void conflict(Node known, Node other) {}
 
     @Override
-    public @Nullable String refuseMerge(List<Node> nodes) {
+    public @Nullable String rejectMerge(List<Node> nodes) {
         return null;
     }
 
     @Override
-    public @Nullable String refuseAlive(Node node) {
+    public @Nullable String rejectAlive(Node node) {
         return null;
     }
 

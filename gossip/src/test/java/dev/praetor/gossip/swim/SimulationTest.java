@@ -96,18 +96,18 @@ final class SimulationTest {
         }
     }
 
-    private static Simulation chaos(long seed, int size, int faults) {
+    private static Simulation chaos(long seed, int size, int errors) {
         Simulation simulation = new Simulation(seed, null, false);
         simulation.grow(size);
         simulation.run(Duration.ofSeconds(5));
-        for (int fault = 0; fault < faults; fault++) {
-            fault(simulation);
+        for (int error = 0; error < errors; error++) {
+            error(simulation);
             simulation.run(Duration.ofMillis(simulation.random.nextLong(200, 12_000)));
         }
         return simulation;
     }
 
-    private static void fault(Simulation simulation) {
+    private static void error(Simulation simulation) {
         switch (simulation.random.nextInt(10)) {
             case 0 -> crash(simulation);
             case 1, 2 -> restart(simulation);
@@ -198,9 +198,9 @@ final class SimulationTest {
 
     private static void degradeNetwork(Simulation simulation) {
         double loss = simulation.random.nextDouble(0.5);
-        long most = simulation.random.nextLong(2, 400);
+        long max = simulation.random.nextLong(2, 400);
         simulation.running().forEach(SimulatedNode::hindered);
-        simulation.network.conditions(new Conditions(loss, 0.1, Duration.ofMillis(1), Duration.ofMillis(most)));
+        simulation.network.conditions(new Conditions(loss, 0.1, Duration.ofMillis(1), Duration.ofMillis(max)));
     }
 
     private static void update(Simulation simulation) {

@@ -19,7 +19,7 @@ final class TransmitQueueTest {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static List<String> texts(List<byte[]> messages) {
+    private static List<String> strings(List<byte[]> messages) {
         return messages.stream()
                 .map(message -> new String(message, StandardCharsets.UTF_8))
                 .toList();
@@ -31,9 +31,9 @@ final class TransmitQueueTest {
         queue.add(null, bytes("aa"), null);
         queue.add(null, bytes("bbb"), null);
         queue.add(null, bytes("cc"), null);
-        assertThat(texts(queue.take(2, 9))).containsExactly("bbb", "cc");
-        assertThat(texts(queue.take(2, 9))).containsExactly("aa", "bbb");
-        assertThat(texts(queue.take(2, 4))).containsExactly("cc");
+        assertThat(strings(queue.take(2, 9))).containsExactly("bbb", "cc");
+        assertThat(strings(queue.take(2, 9))).containsExactly("aa", "bbb");
+        assertThat(strings(queue.take(2, 4))).containsExactly("cc");
     }
 
     @Test
@@ -41,10 +41,10 @@ final class TransmitQueueTest {
         TransmitQueue queue = new TransmitQueue(() -> 1, 4);
         queue.add(null, bytes("long message"), null);
         queue.add(null, bytes("x"), null);
-        assertThat(texts(queue.take(2, 6))).containsExactly("x");
-        assertThat(texts(queue.take(2, 3))).containsExactly("x");
+        assertThat(strings(queue.take(2, 6))).containsExactly("x");
+        assertThat(strings(queue.take(2, 3))).containsExactly("x");
         assertThat(queue.size()).isEqualTo(2);
-        assertThat(texts(queue.take(2, 2))).isEmpty();
+        assertThat(strings(queue.take(2, 2))).isEmpty();
     }
 
     @Test
@@ -54,7 +54,7 @@ final class TransmitQueueTest {
         queue.add("a", bytes("a"), () -> finished.add("a"));
         for (int times = 0; times < 3; times++) {
             assertThat(finished).isEmpty();
-            assertThat(texts(queue.take(2, 100))).containsExactly("a");
+            assertThat(strings(queue.take(2, 100))).containsExactly("a");
         }
         assertThat(finished).containsExactly("a");
         assertThat(queue.size()).isZero();
@@ -69,7 +69,7 @@ final class TransmitQueueTest {
         queue.add("a", bytes("new"), () -> finished.add("new"));
         queue.add(null, bytes("other"), null);
         assertThat(finished).containsExactly("old");
-        assertThat(texts(queue.take(2, 100))).containsExactly("other", "new");
+        assertThat(strings(queue.take(2, 100))).containsExactly("other", "new");
     }
 
     @Test
@@ -81,7 +81,7 @@ final class TransmitQueueTest {
         queue.add(null, bytes("fresh"), () -> finished.add("fresh"));
         queue.prune(1);
         assertThat(finished).containsExactly("sent");
-        assertThat(texts(queue.take(2, 100))).containsExactly("fresh");
+        assertThat(strings(queue.take(2, 100))).containsExactly("fresh");
     }
 
     /** Compares the queue with a naive list model under random operations. */
@@ -105,7 +105,7 @@ final class TransmitQueueTest {
                 model.add(waiting);
             } else {
                 int limit = random.nextInt(80);
-                assertThat(texts(queue.take(3, limit))).isEqualTo(taken(model, byKey, limit));
+                assertThat(strings(queue.take(3, limit))).isEqualTo(taken(model, byKey, limit));
             }
             assertThat(queue.size()).isEqualTo(model.size());
         }
@@ -125,7 +125,7 @@ final class TransmitQueueTest {
     }
 
     private static List<String> taken(List<Waiting> model, Map<String, Waiting> byKey, int limit) {
-        List<String> texts = new ArrayList<>();
+        List<String> strings = new ArrayList<>();
         List<Waiting> left = new ArrayList<>(model);
         int used = 0;
         while (true) {
@@ -136,11 +136,11 @@ final class TransmitQueueTest {
                 }
             }
             if (best == null) {
-                return texts;
+                return strings;
             }
             left.remove(best);
             used += 3 + best.text.length();
-            texts.add(best.text);
+            strings.add(best.text);
             best.sent++;
             if (best.sent >= 2) {
                 model.remove(best);

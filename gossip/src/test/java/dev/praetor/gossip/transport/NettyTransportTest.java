@@ -52,7 +52,7 @@ final class NettyTransportTest {
         @Override
         public void stream(Transport.IncomingStream stream, byte[] message) {
             messages.add(message);
-            stream.answer(() -> message, () -> {});
+            stream.response(() -> message, () -> {});
         }
 
         @Override
@@ -110,7 +110,7 @@ final class NettyTransportTest {
         assertThat(exchange(one, two.address(), true, timeout))
                 .isInstanceOfSatisfying(
                         Transport.ExchangeResult.Answered.class,
-                        result -> assertThat(result.answer()).isEqualTo(MESSAGE));
+                        result -> assertThat(result.response()).isEqualTo(MESSAGE));
         assertThat(exchange(one, two.address(), false, timeout)).isInstanceOf(Transport.ExchangeResult.Answered.class);
         assertThat(echo.messages.poll(10, TimeUnit.SECONDS)).isEqualTo(MESSAGE);
         assertThat(echo.messages.poll(10, TimeUnit.SECONDS)).isEqualTo(MESSAGE);
@@ -244,7 +244,7 @@ final class NettyTransportTest {
             assertThat(results.poll(40, TimeUnit.SECONDS))
                     .isInstanceOfSatisfying(
                             Transport.ExchangeResult.Answered.class,
-                            result -> assertThat(result.answer()).isEqualTo(bytes));
+                            result -> assertThat(result.response()).isEqualTo(bytes));
         }
         assertThat(new StreamReader(keyring, true).read(new StreamWriter(keyring, true).write(state)))
                 .isEqualTo(state);

@@ -1,13 +1,13 @@
 package dev.praetor.gossip.transport;
 
-import static dev.praetor.gossip.support.RealPrograms.freePort;
-import static dev.praetor.gossip.support.RealPrograms.output;
+import static dev.praetor.gossip.support.GoBinaries.freePort;
+import static dev.praetor.gossip.support.GoBinaries.output;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.gossip.codec.Keyring;
-import dev.praetor.gossip.support.RealPrograms;
+import dev.praetor.gossip.support.GoBinaries;
 import dev.praetor.gossip.swim.GossipTuning;
 import dev.praetor.gossip.swim.JoinResult;
 import dev.praetor.gossip.swim.Memberlist;
@@ -47,7 +47,7 @@ final class RealPeersTest {
     @TempDir
     Path directory;
 
-    private final RealPrograms programs = new RealPrograms();
+    private final GoBinaries programs = new GoBinaries();
     private final List<Runnable> closing = new ArrayList<>();
 
     /** A Praetor node on real sockets. */
@@ -58,8 +58,8 @@ final class RealPeersTest {
         final Memberlist memberlist;
 
         OurNode(String host, @Nullable Keyring keyring) throws IOException {
-            InetSocketAddress wanted = new InetSocketAddress(InetAddress.ofLiteral(host), 0);
-            transport = NettyTransport.listen("test-io", wanted, Duration.ofSeconds(10), thread);
+            InetSocketAddress expected = new InetSocketAddress(InetAddress.ofLiteral(host), 0);
+            transport = NettyTransport.listen("test-io", expected, Duration.ofSeconds(10), thread);
             MemberlistSettings settings = MemberlistSettings.lan("praetor", transport.address(), "test.memberlist")
                     .withTuning(GossipTuning.LAN);
             memberlist = new Memberlist(
@@ -107,7 +107,7 @@ final class RealPeersTest {
     }
 
     private Supplier<String> serf(String host, int port, List<String> more) throws IOException {
-        String serf = RealPrograms.serf();
+        String serf = GoBinaries.serf();
         int rpc = freePort(host);
         List<String> command = new ArrayList<>(
                 List.of(serf, "agent", "-node=peer", "-bind=" + host + ":" + port, "-rpc-addr=" + host + ":" + rpc));
@@ -161,7 +161,7 @@ final class RealPeersTest {
 
     private Supplier<String> consul(String host, int port, List<String> more) throws IOException {
         int http = freePort(host);
-        List<String> command = RealPrograms.agent(host, http);
+        List<String> command = GoBinaries.agent(host, http);
         command.addAll(List.of(
                 "-dev",
                 "-serf-lan-port=" + port,
@@ -169,7 +169,7 @@ final class RealPeersTest {
                 "-server-port=" + freePort(host)));
         command.addAll(more);
         programs.run(directory, command);
-        Supplier<String> members = () -> output(RealPrograms.consul(), "members", "-http-addr=" + host + ":" + http);
+        Supplier<String> members = () -> output(GoBinaries.consul(), "members", "-http-addr=" + host + ":" + http);
         awaitMember(members, "peer", "alive");
         return members;
     }

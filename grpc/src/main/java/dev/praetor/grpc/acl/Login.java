@@ -12,10 +12,10 @@ import dev.praetor.model.acl.ACLLoginParams;
 import dev.praetor.model.acl.ACLLoginRequest;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -10,10 +10,10 @@ import dev.praetor.grpc.proto.MessageReader;
 import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.model.acl.ACLLogoutRequest;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 
 /** {@code Logout}: deletes a token that a login created. Succeeds if the token no longer exists. */
 public record Logout(Router router) implements Method {

@@ -22,8 +22,8 @@ public final class ReadyServers {
     /** Starts tracking the servers that the given server knows. */
     public static ReadyServers of(ServerNode node) {
         ReadyServers made = new ReadyServers(node);
-        node.onServers(made::update);
-        made.update(node.servers());
+        node.onServerHealth(made::update);
+        made.update(node.serverHealth());
         return made;
     }
 

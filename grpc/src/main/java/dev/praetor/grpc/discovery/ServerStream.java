@@ -6,9 +6,9 @@ import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.proto.MessageWriter;
-import dev.praetor.server.auth.HeldPermissions;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.server.dispatch.HeldPermissions;
 import dev.praetor.server.route.StreamAdmission;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * One client's stream of server lists. It survives changes to the token's permissions and ends when the token is
  * deleted or expires. Confined to the connection's event loop.
  */
-final class ServerStream implements HeldPermissions.End {
+final class ServerStream implements HeldPermissions.EndListener {
 
     private static final Status NO_TOKEN = new Status(
             Code.UNAUTHENTICATED,
@@ -67,7 +67,7 @@ final class ServerStream implements HeldPermissions.End {
             release();
             return;
         }
-        if (isAnonymous(rights.rights())) {
+        if (isAnonymous(rights.permissions())) {
             responder.end(NO_TOKEN);
             return;
         }
@@ -79,7 +79,7 @@ final class ServerStream implements HeldPermissions.End {
 
     @SuppressWarnings("ReferenceEquality") // With ACLs disabled, all callers share one instance.
     private static boolean isAnonymous(Permissions rights) {
-        return rights != Permissions.UNLIMITED && !rights.isNamed();
+        return rights != Permissions.UNLIMITED && !rights.hasToken();
     }
 
     private void release() {

@@ -9,10 +9,10 @@ import dev.praetor.grpc.proto.MessageReader;
 import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.model.operator.LeaderTransferRequest;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.OperatorMethods;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 
 /** {@code TransferLeader}: transfers Raft leadership to another server (wire-grpc.md section 6). */
 public record TransferLeader(Router router) implements Method {
@@ -28,7 +28,7 @@ public record TransferLeader(Router router) implements Method {
         }
         LeaderTransferRequest wanted = new LeaderTransferRequest("", id, new WriteRequest(request.token()));
         router.call(
-                        Methods.OPERATOR_TRANSFER_LEADER,
+                        OperatorMethods.TRANSFER_LEADER,
                         wanted,
                         new Caller(request.origin().from()))
                 .whenDone(outcome -> {

@@ -6,7 +6,7 @@ import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.model.catalog.CheckServiceNode;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.watch.QuerySubscriber;
 import dev.praetor.server.watch.QuerySubscription;
 import dev.praetor.server.watch.Watches;

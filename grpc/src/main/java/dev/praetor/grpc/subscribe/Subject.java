@@ -19,6 +19,6 @@ record Subject(ListCheckServiceNodes query, ViewRule<List<CheckServiceNode>, Lis
         return new Subject(
                 new ListCheckServiceNodes(
                         Scope.ofPeer(request.peerName()), request.key(), request.topic() == Topics.CONNECT_HEALTH),
-                AclFilters.HEALTHY_INSTANCES.sightOf(rights.authorizer()));
+                AclFilters.HEALTHY_INSTANCES.viewFor(rights.authorizer()));
     }
 }

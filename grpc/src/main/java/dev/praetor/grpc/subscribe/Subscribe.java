@@ -6,7 +6,7 @@ import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
-import dev.praetor.server.auth.HeldPermissions;
+import dev.praetor.server.dispatch.HeldPermissions;
 import dev.praetor.server.route.StreamAdmission;
 import dev.praetor.server.watch.Watches;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,7 +60,7 @@ public final class Subscribe implements Method {
                 case Outcome.Failure<HeldPermissions>(Throwable cause) -> responder.end(RpcStatuses.of(cause));
                 case Outcome.Success<HeldPermissions>(HeldPermissions held) -> {
                     log(wanted, "new subscription");
-                    Feed feed = join(Subject.of(wanted, held.rights()), subscriber);
+                    Feed feed = join(Subject.of(wanted, held.permissions()), subscriber);
                     responder.onClosed(() -> {
                         held.close();
                         feed.remove(subscriber);

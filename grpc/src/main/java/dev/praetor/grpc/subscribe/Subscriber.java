@@ -4,8 +4,8 @@ import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.server.auth.HeldPermissions;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.server.dispatch.HeldPermissions;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * One subscribed client. Its delivery state is confined to its connection's event loop; the other methods are
  * thread-safe.
  */
-final class Subscriber implements HeldPermissions.End {
+final class Subscriber implements HeldPermissions.EndListener {
 
     private static final Status ACL_CHANGED =
             new Status(Code.ABORTED, "subscription closed by server, ACL change occurred");

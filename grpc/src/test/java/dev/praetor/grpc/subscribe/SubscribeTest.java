@@ -19,23 +19,24 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenDeleteRequest;
 import dev.praetor.model.acl.ACLTokenSetRequest;
+import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.catalog.RegisterRequestCodec;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.DeregisterRequestCodec;
 import dev.praetor.model.request.QueryOptionsCodec;
-import dev.praetor.model.request.RegisterRequest;
-import dev.praetor.model.request.RegisterRequestCodec;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.ServerNode;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcResponse;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.io.ByteArrayInputStream;
@@ -102,14 +103,14 @@ final class SubscribeTest {
             {"Node": "%s", "Address": "10.0.0.1", "Service": {"ID": "%s", "Service": "%s", "Port": %d},
              "Token": "%s"}\
             """.formatted(machine, id, name, port, ROOT));
-        call(Methods.CATALOG_REGISTER, request);
+        call(CatalogMethods.REGISTER, request);
     }
 
     private void deregister(String machine, String id) {
         DeregisterRequest request = json(DeregisterRequestCodec.INSTANCE, """
             {"Node": "%s", "ServiceID": "%s", "Token": "%s"}\
             """.formatted(machine, id, ROOT));
-        call(Methods.CATALOG_DEREGISTER, request);
+        call(CatalogMethods.DEREGISTER, request);
     }
 
     private GrpcClient.Call follow(String service, String token, long index, String datacenter) {
@@ -133,7 +134,7 @@ final class SubscribeTest {
     /** Returns the index of a non-streaming read of the service. */
     private long index(String service) {
         return call(
-                        Methods.HEALTH_SERVICE_NODES,
+                        HealthMethods.SERVICE_NODES,
                         new ServiceSpecificRequestBuilder()
                                 .serviceName(service)
                                 .options(json(QueryOptionsCodec.INSTANCE, "{\"Token\": \"" + ROOT + "\"}"))
@@ -179,7 +180,7 @@ final class SubscribeTest {
         next(call);
         next(call);
         next(call);
-        call(Methods.CATALOG_REGISTER, json(RegisterRequestCodec.INSTANCE, """
+        call(CatalogMethods.REGISTER, json(RegisterRequestCodec.INSTANCE, """
             {"Node": "n1", "Address": "10.0.0.2", "Token": "%s"}\
             """.formatted(ROOT)));
         assertThat(next(call)).containsExactly("+n1/web:80", "+n1/web-b:81");
@@ -304,10 +305,10 @@ final class SubscribeTest {
         GrpcClient.Call other = follow("web");
         next(call);
         next(other);
-        await().until(() -> node.watches().figures().waiters() == 1);
+        await().until(() -> node.watches().metrics().waiters() == 1);
         call.cancel();
         other.cancel();
-        await().until(() -> node.watches().figures().waiters() == 0);
+        await().until(() -> node.watches().metrics().waiters() == 0);
         assertThat(next(follow("web"))).containsExactly("+n1/web:80");
     }
 

@@ -3,10 +3,10 @@ package dev.praetor.grpc.support;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.server.ServerNode;
-import dev.praetor.server.ServerSettings;
-import dev.praetor.server.ServerTimings;
 import dev.praetor.server.auth.AclSettings;
-import dev.praetor.server.replication.PrimarySettings;
+import dev.praetor.server.settings.PrimarySettings;
+import dev.praetor.server.settings.ServerSettings;
+import dev.praetor.server.settings.ServerTimings;
 import dev.praetor.server.watch.WatchSettings;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class GuardedNode {
                 true, false, "extend-cache", false, ROOT, UnaryOperator.identity(), Duration.ofMinutes(1));
         ServerSettings settings = new ServerSettings(
                 "dc1",
-                PrimarySettings.here("dc1"),
+                PrimarySettings.forPrimary("dc1"),
                 "server",
                 ID,
                 "127.0.0.1",

@@ -1,9 +1,9 @@
 package dev.praetor.interop.acl;
 
-import static dev.praetor.interop.agent.DenyingAgents.AS_ROOT;
+import static dev.praetor.interop.agent.DefaultDenyAgents.AS_ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.interop.agent.DenyingAgents;
+import dev.praetor.interop.agent.DefaultDenyAgents;
 import dev.praetor.interop.agent.TestAgent;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
@@ -25,8 +25,8 @@ class AclHeadersTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        agent = DenyingAgents.server(directory);
-        DenyingAgents.giveToken(agent, NOBODY, "key \"x\" { policy = \"read\" }");
+        agent = DefaultDenyAgents.server(directory);
+        DefaultDenyAgents.giveToken(agent, NOBODY, "key \"x\" { policy = \"read\" }");
     }
 
     @AfterAll

@@ -2,8 +2,8 @@ package dev.praetor.interop.acl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.interop.acl.GuardedAgent.Answer;
-import dev.praetor.interop.acl.GuardedAgent.Token;
+import dev.praetor.interop.acl.AclAgent.Answer;
+import dev.praetor.interop.acl.AclAgent.Token;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -15,15 +15,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** Registrations through the agent with narrow or deleted tokens. The agent responds only after it has synced a change to the catalog. */
 class AgentRegistrationPermissionsTest {
 
-    private static final String ROOT = GuardedAgent.MANAGEMENT;
+    private static final String ROOT = AclAgent.MANAGEMENT;
     private static final String NODE_IDENTITY =
             "node \"interop\" { policy = \"write\" } service_prefix \"\" { policy = \"read\" }";
 
-    private static GuardedAgent agent;
+    private static AclAgent agent;
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        agent = GuardedAgent.start(directory, null, List.of());
+        agent = AclAgent.start(directory, null, List.of());
     }
 
     @AfterAll

@@ -34,7 +34,7 @@ class DnsPermissionsTest {
     @TempDir
     private Path directory;
 
-    private GuardedAgent agent;
+    private AclAgent agent;
     private SimpleResolver resolver;
 
     @AfterEach
@@ -45,18 +45,18 @@ class DnsPermissionsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> eachLevelAllowsWhatItShould() throws IOException {
+    Stream<DynamicTest> enforcesEachAccessLevel() throws IOException {
         return rows(null);
     }
 
     @TestFactory
-    Stream<DynamicTest> eachLevelAllowsWhatItDoesWithConsul() throws IOException {
+    Stream<DynamicTest> accessLevelsMatchConsul() throws IOException {
         return rows(RealConsul.needed());
     }
 
     private Stream<DynamicTest> rows(@Nullable RealConsul consul) throws IOException {
         int port = Ports.free(1).getFirst();
-        agent = GuardedAgent.start(directory, consul, List.of("-dns-port", Integer.toString(port)));
+        agent = AclAgent.start(directory, consul, List.of("-dns-port", Integer.toString(port)));
         agent.put(
                 "/v1/catalog/register",
                 "{\"Node\": \"n1\", \"Address\": \"10.0.0.1\","
@@ -68,12 +68,12 @@ class DnsPermissionsTest {
     }
 
     private void check(PermissionRow row) throws IOException {
-        agent.setToken("dns", GuardedAgent.MANAGEMENT);
-        String whole = ask(row);
+        agent.setToken("dns", AclAgent.MANAGEMENT);
+        String whole = call(row);
         if (row.isOpen()) {
             agent.setToken("dns", "");
             agent.grantAnonymous("");
-            assertThat(ask(row)).isEqualTo(whole).isEqualTo(ANSWERED);
+            assertThat(call(row)).isEqualTo(whole).isEqualTo(ANSWERED);
             return;
         }
         assertThat(whole).isNotEqualTo(row.without());
@@ -81,15 +81,15 @@ class DnsPermissionsTest {
             String expected = grant.allows() ? whole : row.without();
             String rules = grant.rules() + " " + row.further();
             agent.setToken("dns", agent.token(rules).secret());
-            assertThat(ask(row)).as("token for DNS: %s", rules).isEqualTo(expected);
+            assertThat(call(row)).as("token for DNS: %s", rules).isEqualTo(expected);
             agent.setToken("dns", "");
             agent.grantAnonymous(rules);
-            assertThat(ask(row)).as("anonymous token: %s", rules).isEqualTo(expected);
+            assertThat(call(row)).as("anonymous token: %s", rules).isEqualTo(expected);
         }
     }
 
     /** Returns {@link #ANSWERED} if the response has records, and otherwise its response code. */
-    private String ask(PermissionRow row) throws IOException {
+    private String call(PermissionRow row) throws IOException {
         String[] question = row.request().split(" ", 2);
         Message answer = resolver.send(Message.newQuery(
                 Record.newRecord(Name.fromString(question[0] + "."), Type.value(question[1]), DClass.IN)));

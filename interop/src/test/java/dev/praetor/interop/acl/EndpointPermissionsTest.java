@@ -3,8 +3,8 @@ package dev.praetor.interop.acl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.praetor.interop.acl.GuardedAgent.Answer;
-import dev.praetor.interop.acl.GuardedAgent.Token;
+import dev.praetor.interop.acl.AclAgent.Answer;
+import dev.praetor.interop.acl.AclAgent.Token;
 import dev.praetor.interop.acl.PermissionRow.Grant;
 import dev.praetor.interop.agent.RealConsul;
 import java.io.IOException;
@@ -52,7 +52,7 @@ class EndpointPermissionsTest {
 
     private final Map<String, String> variables = new HashMap<>();
     private HttpServer metrics;
-    private GuardedAgent agent;
+    private AclAgent agent;
     private boolean changed;
 
     /** Starts an empty backend for the agent's metrics proxy. */
@@ -71,17 +71,17 @@ class EndpointPermissionsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> eachLevelAllowsWhatItShould() {
+    Stream<DynamicTest> enforcesEachAccessLevel() {
         return rows(null);
     }
 
     @TestFactory
-    Stream<DynamicTest> eachLevelAllowsWhatItDoesWithConsul() {
+    Stream<DynamicTest> accessLevelsMatchConsul() {
         return rows(RealConsul.needed());
     }
 
     private Stream<DynamicTest> rows(@Nullable RealConsul consul) {
-        agent = GuardedAgent.start(
+        agent = AclAgent.start(
                 directory,
                 consul,
                 List.of(
@@ -126,7 +126,7 @@ class EndpointPermissionsTest {
         agent.put("/v1/connect/intentions/exact?source=app&destination=db", "{\"Action\": \"allow\"}");
         variables.put("intention", agent.intention("app", "old"));
         variables.put("query", agent.query("find", ""));
-        agent.query("kept", GuardedAgent.MANAGEMENT);
+        agent.query("kept", AclAgent.MANAGEMENT);
         changed = false;
     }
 
@@ -135,8 +135,8 @@ class EndpointPermissionsTest {
             prepare();
         }
         if (row.isOpen()) {
-            Answer whole = ask(row, GuardedAgent.MANAGEMENT);
-            assertThat(ask(row, agent.token("").secret()).status())
+            Answer whole = call(row, AclAgent.MANAGEMENT);
+            assertThat(call(row, agent.token("").secret()).status())
                     .as(whole.body())
                     .isEqualTo(whole.status());
             return;
@@ -144,7 +144,7 @@ class EndpointPermissionsTest {
         if (LEAVING_OUT.contains(row.without())) {
             Awaitility.await()
                     .pollDelay(Duration.ZERO)
-                    .until(() -> outcome(row, GuardedAgent.MANAGEMENT).isEmpty());
+                    .until(() -> outcome(row, AclAgent.MANAGEMENT).isEmpty());
         }
         if (LEAVING_OUT.contains(row.without())
                 || row.further().isEmpty() && !row.without().equals("masked")) {
@@ -194,33 +194,33 @@ class EndpointPermissionsTest {
 
     /** Returns an empty string if the request fully succeeds, and otherwise the error or the kind of filtering. */
     private String outcome(PermissionRow row, String secret) {
-        Answer answer = ask(row, secret);
-        Matcher error = OPERATION_ERROR.matcher(answer.body());
+        Answer response = call(row, secret);
+        Matcher error = OPERATION_ERROR.matcher(response.body());
         if (error.find()) {
             return error.group(1).replace("\\\"", "\"");
         }
-        if (answer.status() == 403 && !answer.body().contains("ACL not found")) {
-            return switch (answer.body()) {
+        if (response.status() == 403 && !response.body().contains("ACL not found")) {
+            return switch (response.body()) {
                 case "" -> "empty";
                 case "Permission denied" -> "bare";
-                default -> answer.body();
+                default -> response.body();
             };
         }
-        if (row.without().equals("masked") && answer.body().contains("\\u003chidden\\u003e")) {
+        if (row.without().equals("masked") && response.body().contains("\\u003chidden\\u003e")) {
             return "masked";
         }
-        boolean shown = !LEAVING_OUT.contains(row.without()) || answer.body().contains("\"" + row.lost() + "\"");
+        boolean shown = !LEAVING_OUT.contains(row.without()) || response.body().contains("\"" + row.lost() + "\"");
         if (shown && row.subject().contains("/v1/praetor/search")) {
             // A search is flagged as filtered whenever the rules could hide something.
             return "";
         }
-        if (answer.filtered()) {
-            return shown ? "shown, but something else is hidden: " + answer.body() : "hidden";
+        if (response.filtered()) {
+            return shown ? "shown, but something else is hidden: " + response.body() : "hidden";
         }
         return shown ? "" : "silent";
     }
 
-    private Answer ask(PermissionRow row, String secret) {
+    private Answer call(PermissionRow row, String secret) {
         String[] endpoint = row.subject().split(" ", 2);
         String request = row.request();
         for (Map.Entry<String, String> variable : variables.entrySet()) {

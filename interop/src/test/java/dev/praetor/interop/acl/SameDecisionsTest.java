@@ -38,11 +38,11 @@ final class SameDecisionsTest {
     private static final int TOKENS = 40;
 
     /** The most checks that Consul accepts in one request. */
-    private static final int QUESTIONS = 64;
+    private static final int REQUESTS = 64;
 
     private static final int ROUNDS = 2;
     private static final String MANAGEMENT = "aaaaaaaa-0000-4000-8000-000000000001";
-    private static final Pattern ANSWER = Pattern.compile("\"Allow\": ?(true|false)");
+    private static final Pattern RESPONSE = Pattern.compile("\"Allow\": ?(true|false)");
 
     private final long seed = Long.getLong("praetor.seed", 1);
     private final Random random = new Random(seed);
@@ -68,13 +68,13 @@ final class SameDecisionsTest {
             return new Question(resource, accesses.get(random.nextInt(accesses.size())), name);
         }
 
-        boolean isAllowedBy(Authorizer rights) {
+        boolean isAllowedBy(Authorizer permissions) {
             if (access.equals(WRITE_TREE)) {
-                return rights.allowsKeyTree(name);
+                return permissions.allowsKeyTree(name);
             }
             for (Access each : Access.values()) {
                 if (each.text().equals(access)) {
-                    return rights.allows(resource, each, name);
+                    return permissions.allows(resource, each, name);
                 }
             }
             throw new IllegalStateException(access);
@@ -88,7 +88,7 @@ final class SameDecisionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"deny", "allow"})
-    void allowsWhatConsulAllows(String byDefault) throws RulesException {
+    void decisionsMatchConsul(String byDefault) throws RulesException {
         RealConsul executable = RealConsul.needed();
         boolean knowsPeering = executable.minorRelease() >= 13;
         RandomPolicies policies = new RandomPolicies(
@@ -103,10 +103,10 @@ final class SameDecisionsTest {
                 for (String text : texts) {
                     rules.add(RuleSet.parse(text));
                 }
-                Authorizer rights = Authorizer.of(rules, byDefault.equals("allow"));
+                Authorizer permissions = Authorizer.of(rules, byDefault.equals("allow"));
                 String secret = create(consul, token, texts);
                 for (int round = 0; round < ROUNDS; round++) {
-                    compare(consul, secret, rights, texts, questions(policies, knowsPeering));
+                    compare(consul, secret, permissions, texts, requests(policies, knowsPeering));
                 }
             }
         }
@@ -124,11 +124,11 @@ final class SameDecisionsTest {
     }
 
     /** Stores the policies and returns the secret of a token that has them. */
-    private static String create(TestAgent consul, int token, List<String> texts) {
+    private static String create(TestAgent consul, int token, List<String> strings) {
         List<String> links = new ArrayList<>();
-        for (int policy = 0; policy < texts.size(); policy++) {
+        for (int policy = 0; policy < strings.size(); policy++) {
             String name = quoted("policy-" + token + "-" + policy);
-            String body = "{\"Name\": " + name + ", \"Rules\": " + quoted(texts.get(policy)) + "}";
+            String body = "{\"Name\": " + name + ", \"Rules\": " + quoted(strings.get(policy)) + "}";
             expectSuccess(consul.put("/v1/acl/policy", body));
             links.add("{\"Name\": " + name + "}");
         }
@@ -141,27 +141,27 @@ final class SameDecisionsTest {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }
 
-    private List<Question> questions(RandomPolicies policies, boolean knowsPeering) {
-        List<Question> questions = new ArrayList<>();
-        for (int question = 0; question < QUESTIONS; question++) {
-            questions.add(Question.random(random, policies, knowsPeering));
+    private List<Question> requests(RandomPolicies policies, boolean knowsPeering) {
+        List<Question> requests = new ArrayList<>();
+        for (int request = 0; request < REQUESTS; request++) {
+            requests.add(Question.random(random, policies, knowsPeering));
         }
-        return questions;
+        return requests;
     }
 
     private void compare(
-            TestAgent consul, String secret, Authorizer rights, List<String> texts, List<Question> questions) {
-        List<Boolean> answers = ask(consul, secret, questions);
-        assertThat(answers).hasSameSizeAs(questions);
-        for (int index = 0; index < questions.size(); index++) {
-            assertThat(questions.get(index).isAllowedBy(rights))
-                    .as("seed %d: %s with %s", seed, questions.get(index), texts)
-                    .isEqualTo(answers.get(index));
+            TestAgent consul, String secret, Authorizer permissions, List<String> strings, List<Question> requests) {
+        List<Boolean> responses = call(consul, secret, requests);
+        assertThat(responses).hasSameSizeAs(requests);
+        for (int index = 0; index < requests.size(); index++) {
+            assertThat(requests.get(index).isAllowedBy(permissions))
+                    .as("seed %d: %s with %s", seed, requests.get(index), strings)
+                    .isEqualTo(responses.get(index));
         }
     }
 
-    private List<Boolean> ask(TestAgent consul, String secret, List<Question> questions) {
-        String body = questions.stream().map(Question::json).collect(Collectors.joining(", ", "[", "]"));
+    private List<Boolean> call(TestAgent consul, String secret, List<Question> requests) {
+        String body = requests.stream().map(Question::json).collect(Collectors.joining(", ", "[", "]"));
         HttpRequest request = HttpRequest.newBuilder(URI.create(consul.url() + "/v1/internal/acl/authorize"))
                 .header("X-Consul-Token", secret)
                 .POST(HttpRequest.BodyPublishers.ofString(body))
@@ -176,7 +176,7 @@ final class SameDecisionsTest {
             throw new IllegalStateException(interrupted);
         }
         expectSuccess(response);
-        return ANSWER.matcher(response.body())
+        return RESPONSE.matcher(response.body())
                 .results()
                 .map(answer -> answer.group(1).equals("true"))
                 .toList();

@@ -30,7 +30,7 @@ public final class ExternalProgram {
     /** Requires at least one of several equivalent programs on the {@code PATH}. */
     public static void requireOneOf(List<String> names) {
         boolean found = Stream.of(System.getenv("PATH").split(":", -1))
-                .anyMatch(folder -> names.stream().anyMatch(name -> Files.isExecutable(Path.of(folder, name))));
+                .anyMatch(directory -> names.stream().anyMatch(name -> Files.isExecutable(Path.of(directory, name))));
         Prerequisites.requireInstalled(found, String.join(" or ", names));
     }
 

@@ -9,10 +9,10 @@ public final class Profile {
 
     /** Skips the calling test unless the build runs with {@code -Pname}. */
     public static void require(String name) {
-        boolean asked = Boolean.getBoolean("praetor.profile." + name);
-        if (!asked) {
+        boolean requested = Boolean.getBoolean("praetor.profile." + name);
+        if (!requested) {
             System.err.println("SKIPPED, the build runs without -P" + name);
         }
-        Assumptions.assumeTrue(asked, "the build runs without -P" + name);
+        Assumptions.assumeTrue(requested, "the build runs without -P" + name);
     }
 }

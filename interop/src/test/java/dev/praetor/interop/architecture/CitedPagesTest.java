@@ -30,7 +30,7 @@ final class CitedPagesTest {
     private final Map<String, String> pages = new HashMap<>();
 
     @Test
-    void everyPageAndNumberThatAJavaFileCitesExists() throws IOException {
+    void citedPagesAndSectionsExist() throws IOException {
         TreeSet<String> missing = new TreeSet<>();
         for (Path file : javaFiles()) {
             Matcher citation = CITATION.matcher(oneLine(Files.readString(file)));
@@ -71,7 +71,8 @@ final class CitedPagesTest {
                 name,
                 key -> Stream.of("docs/reference", "docs", "", "build/distribution/src/main/notices")
                         .map(ROOT::resolve)
-                        .flatMap(folder -> Stream.of(key, lowerCase(key)).map(file -> folder.resolve(file + ".md")))
+                        .flatMap(directory ->
+                                Stream.of(key, lowerCase(key)).map(file -> directory.resolve(file + ".md")))
                         .filter(Files::exists)
                         .map(CitedPagesTest::read)
                         .findFirst()

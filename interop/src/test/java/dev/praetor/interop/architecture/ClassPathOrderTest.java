@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ClassPathOrderTest {
 
     @Test
-    void ofTwoClassesWithOneNameOursIsTaken() throws IOException {
+    void regeneratedClassesShadowTheLibrary() throws IOException {
         Path home = Executable.root().resolve("build/distribution/target/praetor");
         Map<String, String> first = new HashMap<>();
         Map<String, String> hidden = new HashMap<>();

@@ -49,7 +49,7 @@ final class ClientJarTest {
     }
 
     @Test
-    void isAModuleThatShowsItsApiOnlyAndNeedsNothing() {
+    void exportsOnlyItsApiAndHasNoDependencies() {
         ModuleDescriptor module =
                 ModuleFinder.of(jar).find("dev.praetor.client").orElseThrow().descriptor();
         assertThat(module.exports())

@@ -22,7 +22,7 @@ final class DocumentLinksTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
 
     @Test
-    void everyLinkHasItsTarget() throws IOException {
+    void everyLinkResolves() throws IOException {
         Path root = Executable.root();
         List<Path> pages = new ArrayList<>(List.of(root.resolve("README.md"), root.resolve("CONTRIBUTING.md")));
         try (Stream<Path> files = Files.walk(root.resolve("docs"))) {

@@ -75,9 +75,9 @@ final class PackageRulesTest {
             .that()
             .resideInAPackage("dev.praetor.state..")
             .should()
-            .callMethodWhere(new Reads("java.lang.System", "currentTimeMillis", "nanoTime"))
+            .callMethodWhere(new StaticCalls("java.lang.System", "currentTimeMillis", "nanoTime"))
             .orShould()
-            .callMethodWhere(new Reads("java.time.*", "now"))
+            .callMethodWhere(new StaticCalls("java.time.*", "now"))
             .orShould()
             .dependOnClassesThat(resideInAnyPackage("dev.praetor.base.time.."))
             .because("commands carry every time");
@@ -89,13 +89,13 @@ final class PackageRulesTest {
             .should()
             .dependOnClassesThat(assignableTo(RandomGenerator.class))
             .orShould()
-            .callMethodWhere(new Reads("java.util.UUID", "randomUUID"))
+            .callMethodWhere(new StaticCalls("java.util.UUID", "randomUUID"))
             .orShould()
-            .callMethodWhere(new Reads("java.lang.Math", "random"))
+            .callMethodWhere(new StaticCalls("java.lang.Math", "random"))
             .because("commands carry every UUID and random number");
 
     @ArchTest
-    static final ArchRule patternsOfUsersRunInLinearTime = noClasses()
+    static final ArchRule userPatternsRunInLinearTime = noClasses()
             .that()
             .resideInAnyPackage("dev.praetor..filter..", "dev.praetor..query..", "dev.praetor..acl..")
             .should()
@@ -104,7 +104,7 @@ final class PackageRulesTest {
             .because("a backtracking engine on a user's pattern is a denial of service");
 
     @ArchTest
-    static final ArchRule nothingDeserialisesJavaObjects = noClasses()
+    static final ArchRule nothingDeserializesJavaObjects = noClasses()
             .should()
             .dependOnClassesThat(resideInAnyPackage("com.alipay.remoting..", "com.caucho..")
                     .or(nameMatching("com\\.alipay\\.sofa\\.jraft\\.rpc\\.impl\\.Bolt.*"))
@@ -116,15 +116,15 @@ final class PackageRulesTest {
      * client's {@code SocketTransport}, whose hosts {@code Address.parse} has checked.
      */
     @ArchTest
-    static final ArchRule numbersAreNoHosts = noClasses()
+    static final ArchRule numbersAreNotResolvedAsHosts = noClasses()
             .that()
             .resideOutsideOfPackages("dev.praetor.base.go..", "dev.praetor.bench..", "dev.praetor.client.grpc..")
             .and()
             .doNotHaveFullyQualifiedName("dev.praetor.client.http.SocketTransport$Exchange")
             .should()
-            .callMethodWhere(new Reads("java.net.InetAddress", "getByName", "getAllByName", "ofLiteral"))
+            .callMethodWhere(new StaticCalls("java.net.InetAddress", "getByName", "getAllByName", "ofLiteral"))
             .orShould()
-            .callMethodWhere(new Reads("java.net.Inet4Address", "ofLiteral", "ofPosixLiteral"))
+            .callMethodWhere(new StaticCalls("java.net.Inet4Address", "ofLiteral", "ofPosixLiteral"))
             .orShould()
             .callConstructor(InetSocketAddress.class, String.class, int.class)
             .orShould()
@@ -132,7 +132,7 @@ final class PackageRulesTest {
             .because("the JDK takes 8500 for the address 0.0.33.52: GoHosts and GoAddress do not");
 
     @ArchTest
-    static final ArchRule threeClassesAloneLetTheJdkLookHostsUp = noClasses()
+    static final ArchRule onlyListedClassesUseTheJdkHttpClient = noClasses()
             .that()
             .doNotHaveSimpleName("UiMetricsProxy")
             .and()
@@ -145,13 +145,13 @@ final class PackageRulesTest {
             .because("the JDK's client would take a number for an address; these classes get no such hosts");
 
     @ArchTest
-    static final ArchRule onlyTheCoreMessagesOfRaftAreAnswered = noClasses()
+    static final ArchRule onlyCoreRaftMessagesAreHandled = noClasses()
             .should()
             .dependOnClassesThat(resideInAnyPackage("com.alipay.sofa.jraft.rpc.impl.cli.."))
             .because("JRaft's administrative messages would let anyone on the port change the members");
 
     @ArchTest
-    static final ArchRule netsAndFilesAreNotTheModelsBusiness = noClasses()
+    static final ArchRule modelDoesNoNetworkOrFileIo = noClasses()
             .that()
             .resideInAPackage("dev.praetor.model..")
             .should()

@@ -32,7 +32,7 @@ final class PublishedJarsTest {
 
     @ParameterizedTest
     @ValueSource(classes = {PraetorClient.class, PraetorResolver.class})
-    void haveSourcesDocumentationAndLicence(Class<?> published) throws IOException, URISyntaxException {
+    void includeSourcesJavadocAndLicense(Class<?> published) throws IOException, URISyntaxException {
         String name = published.getName().replace('.', '/');
         String jar = jar(published);
         holds(jar, name + ".class");

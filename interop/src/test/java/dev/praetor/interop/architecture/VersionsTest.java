@@ -27,12 +27,12 @@ final class VersionsTest {
     }
 
     @Test
-    void importedVersionIsThatOfTheProject() throws Exception {
+    void bomVersionMatchesTheProject() throws Exception {
         assertThat(find("sdk/bom/pom.xml", "/project/version")).isEqualTo(find("pom.xml", "/project/version"));
     }
 
     @Test
-    void artifactsAreThoseOfModules() throws Exception {
+    void bomListsExistingModules() throws Exception {
         assertThat(find("sdk/bom/pom.xml", "//dependency/artifactId"))
                 .isNotEmpty()
                 .allSatisfy(artifact -> assertThat(

@@ -35,7 +35,7 @@ class BrowserTest {
     private static final Path RESULTS = Executable.root().resolve("interop/target/browser");
 
     @TestFactory
-    Stream<DynamicTest> pagesHoldInARealBrowser()
+    Stream<DynamicTest> browserTestsPass()
             throws IOException, InterruptedException, ParserConfigurationException, SAXException {
         Profile.require("browser");
         ExternalProgram.require("npm");

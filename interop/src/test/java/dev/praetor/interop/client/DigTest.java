@@ -54,7 +54,7 @@ class DigTest {
     }
 
     @BeforeEach
-    void requireProgram() {
+    void requireExecutable() {
         ExternalProgram.require("dig");
     }
 
@@ -65,14 +65,14 @@ class DigTest {
     }
 
     @Test
-    void findsTheAddressesOfAService() {
+    void resolvesServiceAddresses() {
         assertThat(dig("+short", "web.service.consul").lines()).containsExactlyInAnyOrder("10.1.0.1", "10.9.0.2");
         assertThat(dig("+short", "v1.web.service.consul").strip()).isEqualTo("10.1.0.1");
         assertThat(dig("+short", "alpha.node.dc1.consul").strip()).isEqualTo("10.1.0.1");
     }
 
     @Test
-    void findsPortsTogetherWithTheAddressesOfTheirHosts() {
+    void returnsSrvRecordsWithAddresses() {
         String printed = dig("_web._tcp.service.consul", "SRV");
         assertThat(printed)
                 .contains("status: NOERROR", "flags: qr aa rd", "ANSWER: 2, AUTHORITY: 0, ADDITIONAL: 3")
@@ -92,7 +92,7 @@ class DigTest {
     }
 
     @Test
-    void findsTheNameOfAnAddress() {
+    void resolvesReverseLookups() {
         assertThat(dig("+short", "-x", "10.1.0.1").strip()).isEqualTo("alpha.node.dc1.consul.");
         assertThat(dig("+short", "-x", "10.9.0.2").strip()).isEqualTo("web.service.dc1.consul.");
     }

@@ -29,9 +29,9 @@ final class GrpcEcho implements AutoCloseable {
 
     GrpcEcho(String name) throws IOException {
         ServerServiceDefinition names = ServerServiceDefinition.builder("Names")
-                .addMethod(WHO, ServerCalls.asyncUnaryCall((question, answers) -> {
-                    answers.onNext(name);
-                    answers.onCompleted();
+                .addMethod(WHO, ServerCalls.asyncUnaryCall((request, responses) -> {
+                    responses.onNext(name);
+                    responses.onCompleted();
                 }))
                 .build();
         server = NettyServerBuilder.forAddress(

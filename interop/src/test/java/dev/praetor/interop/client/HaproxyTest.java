@@ -127,23 +127,23 @@ class HaproxyTest {
      * Waits until eight consecutive requests reach exactly these servers. HAProxy returns {@code 503} if it has no
      * backend.
      */
-    private void awaitServers(int front, Set<String> wanted) {
+    private void awaitServers(int front, Set<String> expected) {
         await().atMost(LIMIT)
                 .pollInterval(Duration.ofMillis(50))
                 .ignoreExceptions()
                 .untilAsserted(() -> {
                     Set<String> reached = new HashSet<>();
                     for (int i = 0; i < 8; i++) {
-                        reached.add(ask(front));
+                        reached.add(call(front));
                     }
-                    assertThat(reached).isEqualTo(wanted);
+                    assertThat(reached).isEqualTo(expected);
                 });
     }
 
-    private String ask(int front) throws IOException, InterruptedException {
+    private String call(int front) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + front + "/"))
                 .build();
-        HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-        return answer.statusCode() == 200 ? answer.body() : Integer.toString(answer.statusCode());
+        HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+        return response.statusCode() == 200 ? response.body() : Integer.toString(response.statusCode());
     }
 }

@@ -28,7 +28,7 @@ final class OlderJavaTest {
     private static final Path INSTALLED = Path.of("/usr/lib/jvm");
 
     @Test
-    void aServerRunsBesideAProgramOfJava17(@TempDir Path directory) throws IOException {
+    void testServerWorksOnJava17(@TempDir Path directory) throws IOException {
         List<Path> homes = homesOfJava17();
         if (homes.isEmpty()) {
             System.err.println("SKIPPED, there is no JDK 17 in " + INSTALLED);

@@ -39,14 +39,14 @@ class PatroniTest {
     private final HttpClient client = HttpClient.newHttpClient();
     private final List<Process> nodes = new ArrayList<>();
 
-    private static ConditionFactory patiently() {
+    private static ConditionFactory withRetries() {
         return await().atMost(Duration.ofSeconds(90))
                 .pollInterval(Duration.ofMillis(200))
                 .ignoreExceptions();
     }
 
     @Test
-    void theMastersNameFollowsSwitchoverAndFailover() throws Exception {
+    void primaryDnsNameFollowsSwitchoverAndFailover() throws Exception {
         ExternalProgram.require("patroni");
         ExternalProgram.require("dig");
         Path programs = programs();
@@ -56,17 +56,17 @@ class PatroniTest {
             Node first = new Node("first", ports.get(1), ports.get(2));
             Node second = new Node("second", ports.get(3), ports.get(4));
             start(first, agent, programs);
-            patiently().until(() -> status(first, "primary") == 200);
+            withRetries().until(() -> status(first, "primary") == 200);
             start(second, agent, programs);
-            patiently()
+            withRetries()
                     .until(() -> portsOf("master", dns).equals(first.text())
                             && portsOf("replica", dns).equals(second.text()));
-            patiently().until(() -> switchover(first, second) == 200);
-            patiently()
+            withRetries().until(() -> switchover(first, second) == 200);
+            withRetries()
                     .until(() -> portsOf("master", dns).equals(second.text())
                             && portsOf("replica", dns).equals(first.text()));
             crash(second, nodes.getLast());
-            patiently().until(() -> portsOf("master", dns).equals(first.text()));
+            withRetries().until(() -> portsOf("master", dns).equals(first.text()));
         } finally {
             stop();
         }
@@ -87,7 +87,7 @@ class PatroniTest {
         if (Files.isDirectory(installed)) {
             try (Stream<Path> releases = Files.list(installed)) {
                 found = releases.map(release -> release.resolve("bin"))
-                        .filter(folder -> Files.isExecutable(folder.resolve("initdb")))
+                        .filter(directory -> Files.isExecutable(directory.resolve("initdb")))
                         .max(Path::compareTo);
             }
         }
@@ -161,7 +161,7 @@ class PatroniTest {
 
     /** Returns the ports in the SRV records for a role, one per line. */
     private String portsOf(String role, int dns) {
-        String answer = ExternalProgram.run(
+        String response = ExternalProgram.run(
                 directory,
                 Map.of(),
                 "dig",
@@ -172,7 +172,7 @@ class PatroniTest {
                 role + ".batman.service.consul",
                 "SRV");
         return String.join(
-                "\n", answer.lines().map(line -> line.split(" ", -1)[2]).toList());
+                "\n", response.lines().map(line -> line.split(" ", -1)[2]).toList());
     }
 
     /** Stops Patroni, which shuts down PostgreSQL before it exits. */

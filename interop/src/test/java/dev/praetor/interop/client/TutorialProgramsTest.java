@@ -69,7 +69,7 @@ class TutorialProgramsTest {
 
     @Test
     @Order(3)
-    void keepsConfigurationAndIsToldOfChanges() {
+    void storesAndWatchesConfiguration() {
         assertThat(python("configuration.py")).isEqualTo("values\nchanges\ncheck and set\n");
     }
 

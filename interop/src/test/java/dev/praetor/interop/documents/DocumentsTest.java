@@ -31,7 +31,12 @@ final class DocumentsTest {
 
     @ParameterizedTest
     @MethodSource("pages")
-    void doesWhatThePageSays(String page, @TempDir Path folder) throws IOException, InterruptedException {
-        PageRun.check(page, Files.readString(Executable.root().resolve(page)), folder, Shown::matchesButForNumbers);
+    void commandsProduceTheDocumentedOutput(String page, @TempDir Path directory)
+            throws IOException, InterruptedException {
+        PageRun.check(
+                page,
+                Files.readString(Executable.root().resolve(page)),
+                directory,
+                ExpectedOutput::matchesButForNumbers);
     }
 }

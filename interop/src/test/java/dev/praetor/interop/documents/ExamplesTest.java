@@ -24,13 +24,14 @@ final class ExamplesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"files", "events"})
-    void comesToWhatThePageShows(String page, @TempDir Path folder) throws IOException, InterruptedException {
+    void commandsProduceTheExpectedOutput(String page, @TempDir Path directory)
+            throws IOException, InterruptedException {
         try (Stream<Path> files = Files.list(EXAMPLES.resolve("files"))) {
             List<Path> all = files.toList();
             for (Path file : all) {
-                Files.copy(file, folder.resolve(file.getFileName()));
+                Files.copy(file, directory.resolve(file.getFileName()));
             }
         }
-        PageRun.check(page, Files.readString(EXAMPLES.resolve(page + ".md")), folder, Shown::matches);
+        PageRun.check(page, Files.readString(EXAMPLES.resolve(page + ".md")), directory, ExpectedOutput::matches);
     }
 }

@@ -15,10 +15,10 @@ final class PageRun {
     private PageRun() {}
 
     /**
-     * @param folder the working directory, which may contain files that the commands use
+     * @param directory the working directory, which may contain files that the commands use
      * @param matches compares the expected output with the actual output
      */
-    static void check(String name, String page, Path folder, BiPredicate<String, String> matches)
+    static void check(String name, String page, Path directory, BiPredicate<String, String> matches)
             throws IOException, InterruptedException {
         assumeTrue(
                 Terminal.isAvailable(),
@@ -27,7 +27,7 @@ final class PageRun {
         boolean oneMachine = blocks.stream().allMatch(block -> block.machines().isEmpty());
         assumeTrue(
                 oneMachine || Terminal.canCreateMachines(), "this page needs dpkg, overlay mounts and PID namespaces");
-        Terminal terminal = oneMachine ? Terminal.local(folder) : Terminal.machines(folder);
+        Terminal terminal = oneMachine ? Terminal.local(directory) : Terminal.machines(directory);
         List<Block.Command> commands = new ArrayList<>();
         for (Block block : blocks) {
             if (block.machines().isEmpty()) {

@@ -24,7 +24,7 @@ final class Terminal {
 
     private static final Pattern END = Pattern.compile("(?ms)^@@ (\\d+)\\n(.*?)\\n@@ (\\d+) end (\\d+)$");
 
-    private final Path folder;
+    private final Path directory;
     private final List<String> namespaces;
     private final StringBuilder script;
     private int commands;
@@ -36,8 +36,8 @@ final class Terminal {
      */
     record Result(int status, String printed) {}
 
-    private Terminal(Path folder, List<String> namespaces, String setup) {
-        this.folder = folder;
+    private Terminal(Path directory, List<String> namespaces, String setup) {
+        this.directory = directory;
         this.namespaces = namespaces;
         this.script = new StringBuilder(setup);
     }
@@ -45,15 +45,16 @@ final class Terminal {
     /**
      * Creates a single machine with the addresses 10.0.0.1 to 10.0.0.9.
      *
-     * @param folder an empty working directory for the shell
+     * @param directory an empty working directory for the shell
      */
-    static Terminal local(Path folder) throws IOException {
-        Path programs = Files.createDirectories(folder.resolve("bin"));
-        for (Path name : List.of(programs.resolve("praetor"), programs.resolve("consul"), folder.resolve("praetor"))) {
+    static Terminal local(Path directory) throws IOException {
+        Path programs = Files.createDirectories(directory.resolve("bin"));
+        for (Path name :
+                List.of(programs.resolve("praetor"), programs.resolve("consul"), directory.resolve("praetor"))) {
             Files.writeString(name, "#!/bin/sh\nexec '%s' \"$@\"\n".formatted(Executable.path()));
             Files.setPosixFilePermissions(name, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
-        return new Terminal(folder, List.of("-mn"), """
+        return new Terminal(directory, List.of("-mn"), """
             ip link set lo up
             for last in 1 2 3 4 5 6 7 8 9; do ip address add 10.0.0.$last/32 dev lo; done
             mkdir own && mount -t tmpfs own own && mkdir own/etc own/lib && cp -a /etc/. own/etc
@@ -67,11 +68,11 @@ final class Terminal {
      * Creates a workstation and the machines {@code s1} to {@code s3} and {@code c1}, which have the Debian package
      * installed. See {@code machines.sh}.
      */
-    static Terminal machines(Path folder) {
+    static Terminal machines(Path directory) {
         String setup = requireNonNull(Terminal.class.getResource("/packages/machines.sh"))
                 .getPath();
         return new Terminal(
-                folder,
+                directory,
                 List.of("-mnp", "--kill-child", "--mount-proc"),
                 "checkout='%s'\n. '%s'\n".formatted(Executable.root(), setup));
     }
@@ -91,7 +92,7 @@ final class Terminal {
     }
 
     void file(String name, String content) throws IOException {
-        Files.writeString(folder.resolve(name), content);
+        Files.writeString(directory.resolve(name), content);
     }
 
     /** Appends a command to the script. */
@@ -116,14 +117,14 @@ final class Terminal {
 
     /** Runs the script and returns a result for each command. */
     List<Result> run() throws IOException, InterruptedException {
-        Path file = folder.resolve("commands.sh");
-        Path output = folder.resolve("output");
+        Path file = directory.resolve("commands.sh");
+        Path output = directory.resolve("output");
         Files.writeString(file, script);
         List<String> command = new ArrayList<>(List.of("unshare"));
         command.addAll(namespaces);
         command.addAll(List.of("bash", file.toString()));
         ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         Process process = builder.start();

@@ -2,7 +2,7 @@ package dev.praetor.interop.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.interop.agent.DenyingAgents;
+import dev.praetor.interop.agent.DefaultDenyAgents;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that an access explanation names the rule that denies a request and the rule that would allow it. */
 final class ExplainAccessTest {
 
-    private static final String AS_ROOT = DenyingAgents.AS_ROOT;
+    private static final String AS_ROOT = DefaultDenyAgents.AS_ROOT;
     private static final String READER = "aaaaaaaa-0000-4000-8000-000000000002";
     private static final Pattern ACCESSOR = Pattern.compile("\"AccessorID\": ?\"([^\"]+)\"");
     private static final String WRITE = "/v1/praetor/explain/access?resource=key&segment=app/x&access=write";
@@ -25,17 +25,17 @@ final class ExplainAccessTest {
     private Path directory;
 
     @Test
-    void namesTheRuleThatDecidesAndTheOneThatIsMissing() throws IOException {
+    void namesTheDecidingAndTheMissingRule() throws IOException {
         Path data = Files.createDirectories(directory.resolve("client"));
-        try (TestAgent server = DenyingAgents.server(directory);
-                TestAgent client = DenyingAgents.client(null, directory, data, server)) {
-            DenyingAgents.giveToken(server, READER, "key_prefix \"app/\" { policy = \"read\" }");
+        try (TestAgent server = DefaultDenyAgents.server(directory);
+                TestAgent client = DefaultDenyAgents.client(null, directory, data, server)) {
+            DefaultDenyAgents.giveToken(server, READER, "key_prefix \"app/\" { policy = \"read\" }");
             Matcher accessor = ACCESSOR.matcher(
                     server.get("/v1/acl/token/self?token=" + READER).body());
             assertThat(accessor.find()).isTrue();
             for (TestAgent agent : List.of(server, client)) {
-                String answer = agent.get(WRITE + "&token=" + READER).body();
-                assertThat(answer)
+                String response = agent.get(WRITE + "&token=" + READER).body();
+                assertThat(response)
                         .containsPattern("\"Allowed\": ?false")
                         .contains(
                                 "A rule in policy of-" + READER + " grants only read access.",
@@ -43,7 +43,7 @@ final class ExplainAccessTest {
                                 "\"key \\\"app/x\\\" { policy = \\\"write\\\" }\"");
                 assertThat(agent.get(WRITE + "&accessor=" + accessor.group(1) + "&" + AS_ROOT.substring(1))
                                 .body())
-                        .isEqualTo(answer);
+                        .isEqualTo(response);
                 assertThat(agent.get(WRITE).body()).contains("the anonymous token applies. No rule matches");
                 assertThat(agent.get(WRITE + "&" + AS_ROOT.substring(1)).body())
                         .containsPattern("\"Allowed\": ?true")

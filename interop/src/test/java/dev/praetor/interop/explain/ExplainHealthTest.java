@@ -59,7 +59,7 @@ final class ExplainHealthTest {
     }
 
     @Test
-    void saysWhichCheckFailsSinceWhenAndWhatWouldHelp() throws IOException {
+    void reportsTheFailingCheckItsAgeAndARemedy() throws IOException {
         String since;
         try (TestAgent server = server();
                 TestAgent client = client(server)) {

@@ -59,7 +59,7 @@ final class ExplainListingTest {
     }
 
     @Test
-    void theCommandTakesItOut() throws IOException, InterruptedException {
+    void suggestedCommandRemovesTheInstance() throws IOException, InterruptedException {
         ExternalProgram.require("curl");
         try (TestAgent server = TestAgent.start(directory, List.of("-dev", "-node", "server"));
                 TestAgent client = client(server)) {

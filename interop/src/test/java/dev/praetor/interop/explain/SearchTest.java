@@ -2,7 +2,7 @@ package dev.praetor.interop.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.interop.agent.DenyingAgents;
+import dev.praetor.interop.agent.DefaultDenyAgents;
 import dev.praetor.interop.agent.RealConsul;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that search results are filtered by the token's permissions, both on a server and through a client agent. */
 final class SearchTest {
 
-    private static final String AS_ROOT = DenyingAgents.AS_ROOT;
+    private static final String AS_ROOT = DefaultDenyAgents.AS_ROOT;
     private static final String READER = "aaaaaaaa-0000-4000-8000-000000000002";
     private static final Pattern NEXT = Pattern.compile("\"Next\": ?\"([^\"]*)\"");
 
@@ -26,11 +26,11 @@ final class SearchTest {
     private Path directory;
 
     @Test
-    void findsWhatTheTokenMaySee() throws IOException {
+    void filtersResultsByToken() throws IOException {
         Path data = Files.createDirectories(directory.resolve("client"));
-        try (TestAgent server = DenyingAgents.server(directory);
-                TestAgent client = DenyingAgents.client(null, directory, data, server)) {
-            DenyingAgents.giveToken(server, READER, "key_prefix \"app/\" { policy = \"read\" }");
+        try (TestAgent server = DefaultDenyAgents.server(directory);
+                TestAgent client = DefaultDenyAgents.client(null, directory, data, server)) {
+            DefaultDenyAgents.giveToken(server, READER, "key_prefix \"app/\" { policy = \"read\" }");
             server.put("/v1/kv/app/colour" + AS_ROOT, "blue");
             server.put("/v1/kv/app/theme" + AS_ROOT, "<b>a colour & more</b>");
             server.put("/v1/kv/secret/colour" + AS_ROOT, "red");
@@ -52,12 +52,12 @@ final class SearchTest {
                 assertThat(agent.get("/v1/praetor/search" + AS_ROOT + "&q=colour&in=colours")
                                 .statusCode())
                         .isEqualTo(400);
-                goesOn(agent);
+                shouldContinue(agent);
             }
         }
     }
 
-    private static void goesOn(TestAgent agent) {
+    private static void shouldContinue(TestAgent agent) {
         String path = "/v1/praetor/search" + AS_ROOT + "&consistent&in=keys&limit=1&q=colour&after=";
         String first = agent.get(path).body();
         assertThat(first).contains("\"app/colour\"").doesNotContain("secret/colour");
@@ -70,14 +70,14 @@ final class SearchTest {
     }
 
     @Test
-    void saysThatServersOfConsulCannotSearch() throws IOException {
+    void reportsThatConsulServersCannotSearch() throws IOException {
         RealConsul consul = RealConsul.needed();
         Path data = Files.createDirectories(directory.resolve("client"));
-        try (TestAgent server = DenyingAgents.server(consul, directory);
-                TestAgent client = DenyingAgents.client(null, directory, data, server)) {
-            HttpResponse<String> answer = client.get("/v1/praetor/search" + AS_ROOT + "&q=x");
-            assertThat(answer.statusCode()).isEqualTo(501);
-            assertThat(answer.body()).contains("do not have Praetor.Search");
+        try (TestAgent server = DefaultDenyAgents.server(consul, directory);
+                TestAgent client = DefaultDenyAgents.client(null, directory, data, server)) {
+            HttpResponse<String> response = client.get("/v1/praetor/search" + AS_ROOT + "&q=x");
+            assertThat(response.statusCode()).isEqualTo(501);
+            assertThat(response.body()).contains("do not have Praetor.Search");
         }
     }
 }

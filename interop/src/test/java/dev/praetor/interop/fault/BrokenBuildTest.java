@@ -7,7 +7,7 @@ import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.DiskAndClock;
 import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.cluster.ServerProcess;
-import dev.praetor.interop.fault.workload.Judgement;
+import dev.praetor.interop.fault.workload.CheckResult;
 import dev.praetor.interop.fault.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,20 +37,20 @@ final class BrokenBuildTest {
     void detectsWritesAcknowledgedBeforeSync() throws IOException, InterruptedException {
         Profile.require("fault");
         try (Cluster cluster = Cluster.start(Layout.of(1, false, 0, true), directory)) {
-            Settings.require(cluster.hasDisksInHand() ? "" : "disks cannot be made to lie on this machine");
+            Settings.require(cluster.controlsDisks() ? "" : "disks cannot be made to lie on this machine");
             ServerProcess server = cluster.servers().getFirst();
             DiskAndClock disk = server.faults().orElseThrow();
             disk.lieAboutSyncs();
             try (Workload workload = Workload.start(cluster, new SplittableRandom(SEED))) {
                 // Kill before the next snapshot, which would be lost entirely and prevent the restart.
-                letPass(Duration.ofSeconds(3));
+                allow(Duration.ofSeconds(3));
                 server.kill();
                 assertThat(disk.losePower()).isPositive();
-                disk.tellTheTruth();
+                disk.stopLyingAboutSyncs();
                 server.start();
                 cluster.awaitWritable(Duration.ofSeconds(60));
-                Judgement judgement = assertViolations(workload.judge());
-                assertThat(judgement.violations())
+                CheckResult checkResult = assertViolations(workload.evaluate());
+                assertThat(checkResult.violations())
                         .anySatisfy(violation -> assertThat(violation).startsWith("ACKNOWLEDGED WRITES LOST"))
                         .anySatisfy(violation -> assertThat(violation).startsWith("NOT LINEARIZABLE"));
             }
@@ -61,7 +61,7 @@ final class BrokenBuildTest {
     @Test
     void detectsWritesAcknowledgedWithoutQuorum() throws IOException, InterruptedException {
         Profile.require("fault");
-        Settings.require(Cluster.networkRefusal());
+        Settings.require(Cluster.networkUnavailableReason());
         Map<String, String> environment =
                 Map.of("JAVA_TOOL_OPTIONS", "-javaagent:" + EarlyCommit.jar(directory.resolve("early-commit.jar")));
         try (Cluster cluster = Cluster.start(new Layout(3, true, 0, false, 5, environment, List.of()), directory);
@@ -75,11 +75,11 @@ final class BrokenBuildTest {
                         .until(() -> workload.tally().total() > before + 300);
                 isolateLeader(cluster);
                 // The followers elect a new leader. The old leader keeps acknowledging writes until it notices.
-                letPass(Duration.ofSeconds(8));
+                allow(Duration.ofSeconds(8));
                 cluster.heal();
                 cluster.awaitWritable(Duration.ofSeconds(90));
             }
-            assertViolations(workload.judge());
+            assertViolations(workload.evaluate());
         }
     }
 
@@ -93,13 +93,13 @@ final class BrokenBuildTest {
         }
     }
 
-    private static Judgement assertViolations(Judgement judgement) {
-        System.err.println("=== broken build ===\n" + judgement.report());
-        assertThat(judgement.violations()).isNotEmpty();
-        return judgement;
+    private static CheckResult assertViolations(CheckResult checkResult) {
+        System.err.println("=== broken build ===\n" + checkResult.report());
+        assertThat(checkResult.violations()).isNotEmpty();
+        return checkResult;
     }
 
-    private static void letPass(Duration time) throws InterruptedException {
+    private static void allow(Duration time) throws InterruptedException {
         boolean counted = new CountDownLatch(1).await(time.toNanos(), TimeUnit.NANOSECONDS);
         assertThat(counted).isFalse();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.Profile;
 import dev.praetor.interop.fault.cluster.Cluster;
-import dev.praetor.interop.fault.cluster.HttpLine;
+import dev.praetor.interop.fault.cluster.HttpConnection;
 import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.cluster.LogFiles;
 import dev.praetor.interop.fault.cluster.ServerProcess;
@@ -38,7 +38,7 @@ final class DamagedLogFaultTest {
         int whole = 0;
         try (Cluster cluster = Cluster.start(Layout.of(1, false, 0, false), directory)) {
             ServerProcess server = cluster.servers().getFirst();
-            try (HttpLine line = cluster.line(server)) {
+            try (HttpConnection line = cluster.line(server)) {
                 for (int key = 0; key < KEYS; key++) {
                     assertThat(line.put("/v1/kv/damaged/" + key, "value-" + key).ok())
                             .isTrue();
@@ -74,7 +74,7 @@ final class DamagedLogFaultTest {
 
     /** Returns true once the server is serving requests, or false if it exits. */
     private static boolean startsOrEnds(Cluster cluster, ServerProcess server) {
-        try (HttpLine line = cluster.line(server)) {
+        try (HttpConnection line = cluster.line(server)) {
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
                     .pollInterval(Duration.ofMillis(20))
@@ -83,7 +83,7 @@ final class DamagedLogFaultTest {
         return server.isAlive();
     }
 
-    private static boolean leads(HttpLine line) {
+    private static boolean leads(HttpConnection line) {
         try {
             return line.get("/v1/kv/damaged/0?consistent").status() < 500;
         } catch (IOException notYet) {
@@ -92,7 +92,7 @@ final class DamagedLogFaultTest {
     }
 
     private static int count(Cluster cluster, ServerProcess server) throws IOException {
-        try (HttpLine line = cluster.line(server)) {
+        try (HttpConnection line = cluster.line(server)) {
             String body = line.get("/v1/kv/damaged/?recurse&consistent").body();
             return body.split("\"Value\"", -1).length - 1;
         }

@@ -2,10 +2,10 @@ package dev.praetor.interop.fault;
 
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.Layout;
-import dev.praetor.interop.fault.nemesis.Moment;
+import dev.praetor.interop.fault.nemesis.FaultContext;
 import dev.praetor.interop.fault.nemesis.Nemeses;
 import dev.praetor.interop.fault.nemesis.Nemesis;
-import dev.praetor.interop.fault.workload.Judgement;
+import dev.praetor.interop.fault.workload.CheckResult;
 import dev.praetor.interop.fault.workload.Tally;
 import dev.praetor.interop.fault.workload.Workload;
 import java.io.IOException;
@@ -31,11 +31,11 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
     private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(3);
 
     /** The result of a run. */
-    record Result(Judgement judgement, Tally faults) {}
+    record Result(CheckResult checkResult, Tally faults) {}
 
     /** Runs the test and prints a report. */
     Result run(Path directory) throws IOException {
-        long began = System.nanoTime();
+        long started = System.nanoTime();
         SplittableRandom random = new SplittableRandom(seed);
         Tally faults = new Tally();
         List<Duration> recoveries = new ArrayList<>();
@@ -49,24 +49,24 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
                     next.addAll(kinds);
                 }
                 Nemesis nemesis = next.remove(random.nextInt(next.size()));
-                nemesis.strike(cluster, new Moment(random.split(), what -> say(began, what)));
+                nemesis.strike(cluster, new FaultContext(random.split(), what -> print(started, what)));
                 cluster.heal();
                 Duration recovery = cluster.awaitWritable(RECOVERY_LIMIT);
-                say(began, nemesis.name() + " is over, writes everywhere after " + recovery.toMillis() + " ms");
+                print(started, nemesis.name() + " is over, writes everywhere after " + recovery.toMillis() + " ms");
                 recoveries.add(recovery);
                 faults.count(nemesis.name());
-            } while (System.nanoTime() - began < time.toNanos());
-            Judgement judgement = workload.judge();
-            report(judgement, faults, recoveries);
-            return new Result(judgement, faults);
+            } while (System.nanoTime() - started < time.toNanos());
+            CheckResult checkResult = workload.evaluate();
+            report(checkResult, faults, recoveries);
+            return new Result(checkResult, faults);
         }
     }
 
-    private static void say(long began, String what) {
-        System.err.printf(Locale.ROOT, "%7.2f s  %s%n", (System.nanoTime() - began) / 1e9, what);
+    private static void print(long started, String what) {
+        System.err.printf(Locale.ROOT, "%7.2f s  %s%n", (System.nanoTime() - started) / 1e9, what);
     }
 
-    private void report(Judgement judgement, Tally faults, List<Duration> recoveries) {
+    private void report(CheckResult checkResult, Tally faults, List<Duration> recoveries) {
         List<Duration> sorted = recoveries.stream().sorted().toList();
         System.err.printf(
                 """
@@ -81,6 +81,6 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
                 faults,
                 sorted.get(sorted.size() / 2).toMillis(),
                 sorted.getLast().toMillis(),
-                judgement.report());
+                checkResult.report());
     }
 }

@@ -24,15 +24,15 @@ final class OneServerFaultTest {
     @Test
     void nothingAcknowledgedIsLostAndConsistentReadsAreLinearizable() throws IOException {
         Profile.require("fault");
-        judge(new FaultRun(
+        evaluate(new FaultRun(
                 "one server", Layout.of(1, false, 0, true), Settings.time(0.15), Settings.seed(), Settings::wants));
     }
 
     @Test
-    void aDiskThatIsReallyFullEndsTheServerAndLosesNothing() throws IOException {
+    void fullDiskStopsTheServerWithoutDataLoss() throws IOException {
         Profile.require("fault");
-        Settings.require(Cluster.networkRefusal());
-        judge(new FaultRun(
+        Settings.require(Cluster.networkUnavailableReason());
+        evaluate(new FaultRun(
                 "one server on a small disk",
                 Layout.of(1, true, DISK_MEGABYTES, false),
                 Settings.time(0.05),
@@ -40,12 +40,12 @@ final class OneServerFaultTest {
                 nemesis -> nemesis.name().matches("filled disk.*|kill leader|torn.*")));
     }
 
-    private void judge(FaultRun run) throws IOException {
+    private void evaluate(FaultRun run) throws IOException {
         FaultRun.Result result = run.run(directory);
-        assertThat(result.judgement().violations())
-                .as(result.judgement().report())
+        assertThat(result.checkResult().violations())
+                .as(result.checkResult().report())
                 .isEmpty();
-        assertThat(result.judgement().defaultReads())
+        assertThat(result.checkResult().defaultReads())
                 .as("one server leads as long as it lives, so its default reads are linearizable too")
                 .isEmpty();
     }

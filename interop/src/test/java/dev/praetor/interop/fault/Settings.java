@@ -16,8 +16,8 @@ final class Settings {
     private Settings() {}
 
     /** Skips the test and prints the reason, unless the reason is empty. */
-    static void require(String refusal) {
-        Prerequisites.assume(refusal.isEmpty(), refusal);
+    static void require(String rejection) {
+        Prerequisites.assume(rejection.isEmpty(), rejection);
     }
 
     /** Returns whether the fault's name matches {@code -Dpraetor.fault.kinds=REGEX}. All faults match by default. */

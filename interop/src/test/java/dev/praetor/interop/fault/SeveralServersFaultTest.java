@@ -37,7 +37,7 @@ final class SeveralServersFaultTest {
     @Test
     void threeServersOnLoopbackAddresses() throws IOException {
         Profile.require("fault");
-        judge(new FaultRun(
+        evaluate(new FaultRun(
                 "three servers on 127.x.y.z",
                 Layout.of(3, false, 0, true),
                 Settings.time(0.1),
@@ -47,8 +47,8 @@ final class SeveralServersFaultTest {
 
     private void run(String title, int servers, double share) throws IOException {
         Profile.require("fault");
-        Settings.require(Cluster.networkRefusal());
-        judge(new FaultRun(
+        Settings.require(Cluster.networkUnavailableReason());
+        evaluate(new FaultRun(
                 title,
                 Layout.of(servers, true, DISK_MEGABYTES, true),
                 Settings.time(share),
@@ -56,12 +56,12 @@ final class SeveralServersFaultTest {
                 Settings::wants));
     }
 
-    private void judge(FaultRun run) throws IOException {
+    private void evaluate(FaultRun run) throws IOException {
         FaultRun.Result result = run.run(directory);
-        assertThat(result.judgement().violations())
-                .as(result.judgement().report())
+        assertThat(result.checkResult().violations())
+                .as(result.checkResult().report())
                 .isEmpty();
-        assertThat(result.judgement().undecided())
-                .isLessThanOrEqualTo(result.judgement().parts() / 20);
+        assertThat(result.checkResult().undecided())
+                .isLessThanOrEqualTo(result.checkResult().parts() / 20);
     }
 }

@@ -3,8 +3,8 @@ package dev.praetor.interop.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.Profile;
-import dev.praetor.interop.fault.cluster.TwoSites;
-import dev.praetor.interop.fault.workload.Judgement;
+import dev.praetor.interop.fault.cluster.TwoDatacenters;
+import dev.praetor.interop.fault.workload.CheckResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -22,14 +22,14 @@ final class TwoDatacentersFaultTest {
     private Path directory;
 
     @Test
-    void eachServesItsOwnWhileTheyAreApartAndTheCopiesAgreeAfterwards() throws IOException {
+    void datacentersServeDuringAPartitionAndConvergeAfterwards() throws IOException {
         Profile.require("fault");
-        Settings.require(TwoSites.refusal(directory));
-        SitesRun.Result result = new SitesRun(Settings.time(0.05), Settings.seed()).run(directory);
+        Settings.require(TwoDatacenters.rejection(directory));
+        DatacentersRun.Result result = new DatacentersRun(Settings.time(0.05), Settings.seed()).run(directory);
         assertThat(result.violations()).isEmpty();
-        for (Judgement judgement : result.judgements()) {
-            assertThat(judgement.violations()).as(judgement.report()).isEmpty();
-            assertThat(judgement.undecided()).isLessThanOrEqualTo(judgement.parts() / 20);
+        for (CheckResult checkResult : result.checkResults()) {
+            assertThat(checkResult.violations()).as(checkResult.report()).isEmpty();
+            assertThat(checkResult.undecided()).isLessThanOrEqualTo(checkResult.parts() / 20);
         }
         assertThat(result.lost())
                 .as("the share of packets that the line lost, so that faults of it were tested too")

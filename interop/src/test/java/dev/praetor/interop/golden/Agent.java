@@ -17,15 +17,15 @@ final class Agent implements AutoCloseable {
     private static final int GONE_SECONDS = 20;
 
     private final Path executable;
-    private final Path folder;
+    private final Path directory;
     private final AgentSettings settings;
     private final Map<String, String> environment;
     private @Nullable Process process;
 
-    /** Creates the agent without starting it. Its files go in {@code folder}. */
-    Agent(Path executable, Path folder, AgentSettings settings, Map<String, String> environment) {
+    /** Creates the agent without starting it. Its files go in {@code directory}. */
+    Agent(Path executable, Path directory, AgentSettings settings, Map<String, String> environment) {
         this.executable = executable;
-        this.folder = folder;
+        this.directory = directory;
         this.settings = settings;
         this.environment = environment;
     }
@@ -58,7 +58,7 @@ final class Agent implements AutoCloseable {
 
     private Path log() {
         // Scenarios refer to the first agent's log by this name.
-        return folder.resolve(settings.name().equals(Agents.FIRST) ? "log" : settings.name() + ".log");
+        return directory.resolve(settings.name().equals(Agents.FIRST) ? "log" : settings.name() + ".log");
     }
 
     private void awaitReady(Process started) throws IOException, InterruptedException {
@@ -75,7 +75,7 @@ final class Agent implements AutoCloseable {
         String only = settings.name().equals(Agents.FIRST) ? "" : "?filter=Node==%22" + settings.name() + "%22";
         try {
             String nodes =
-                    send("GET", "/v1/catalog/nodes" + only, rights(), null).text();
+                    send("GET", "/v1/catalog/nodes" + only, permissions(), null).text();
             boolean listed = nodes.contains("wan_ipv4")
                     || settings.values().containsKey("acl")
                             && settings.token() == null
@@ -93,7 +93,7 @@ final class Agent implements AutoCloseable {
     }
 
     /** Returns headers with the scenario's management token, if it configures one. */
-    Map<String, String> rights() {
+    Map<String, String> permissions() {
         String token = settings.token();
         return token == null ? Map.of() : Map.of("X-Consul-Token", token);
     }
@@ -102,8 +102,8 @@ final class Agent implements AutoCloseable {
         return executable;
     }
 
-    Path folder() {
-        return folder;
+    Path directory() {
+        return directory;
     }
 
     int port(String name) {

@@ -27,9 +27,9 @@ record AgentSettings(
      *
      * @param number the number of agents created earlier in the scenario
      * @param own the scenario's overrides
-     * @param folder the directory for the configuration file
+     * @param directory the directory for the configuration file
      */
-    static AgentSettings of(String name, int number, Map<String, Integer> ports, @Nullable Object own, Path folder) {
+    static AgentSettings of(String name, int number, Map<String, Integer> ports, @Nullable Object own, Path directory) {
         Map<String, @Nullable Object> given = own == null ? Map.of() : Paths.map(own);
         boolean keeps = !name.equals(Agents.FIRST) && given.containsKey("data_dir");
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
@@ -49,7 +49,7 @@ record AgentSettings(
             Paths.map(values.get("ports")).remove("grpc_tls");
         }
         String file = name.equals(Agents.FIRST) ? "agent.json" : name + ".json";
-        return new AgentSettings(name, ports, keeps, values, folder.resolve(file));
+        return new AgentSettings(name, ports, keeps, values, directory.resolve(file));
     }
 
     /** Returns the {@code -dev} settings that the scenarios rely on. */

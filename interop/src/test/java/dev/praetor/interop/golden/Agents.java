@@ -18,19 +18,19 @@ final class Agents implements AutoCloseable {
     static final String FIRST = "golden";
 
     private final Path executable;
-    private final Path folder;
+    private final Path directory;
     private final Map<String, String> environment;
     private final boolean prometheus;
     private final Variables variables;
     private final Map<String, Agent> agents = new LinkedHashMap<>();
 
-    /** Creates an empty set of agents with {@code folder} as its private scratch directory. */
-    Agents(Path executable, Path folder, Map<String, String> environment, boolean prometheus) {
+    /** Creates an empty set of agents with {@code directory} as its private scratch directory. */
+    Agents(Path executable, Path directory, Map<String, String> environment, boolean prometheus) {
         this.executable = executable;
-        this.folder = folder;
+        this.directory = directory;
         this.environment = environment;
         this.prometheus = prometheus;
-        this.variables = new Variables(new LinkedHashMap<>(), folder.toString());
+        this.variables = new Variables(new LinkedHashMap<>(), directory.toString());
     }
 
     /**
@@ -48,11 +48,11 @@ final class Agents implements AutoCloseable {
             ports.forEach(
                     (port, number) -> variables.ports().put(name.equals(FIRST) ? port : name + "_" + port, number));
             AgentSettings settings =
-                    AgentSettings.of(name, agents.size(), ports, variables.fill(configuration), folder);
+                    AgentSettings.of(name, agents.size(), ports, variables.fill(configuration), directory);
             if (prometheus) {
                 settings.values().putIfAbsent("telemetry", Map.of("prometheus_retention_time", "60s"));
             }
-            agent = new Agent(executable, folder, settings, environment);
+            agent = new Agent(executable, directory, settings, environment);
             agents.put(name, agent);
         }
         agent.start(ready);
@@ -77,8 +77,8 @@ final class Agents implements AutoCloseable {
         return variables;
     }
 
-    Path folder() {
-        return folder;
+    Path directory() {
+        return directory;
     }
 
     @Override

@@ -34,7 +34,7 @@ final class CommandStep {
         command.add(agent.executable().toString());
         command.addAll(HttpStep.strings(step.get("cli")));
         ProcessBuilder builder =
-                new ProcessBuilder(command).directory(agent.folder().toFile());
+                new ProcessBuilder(command).directory(agent.directory().toFile());
         builder.environment().put("CONSUL_HTTP_ADDR", "127.0.0.1:" + agent.port("http"));
         if (step.get("env") instanceof Map<?, ?> environment) {
             environment.forEach((name, value) -> builder.environment().put((String) name, (String) value));

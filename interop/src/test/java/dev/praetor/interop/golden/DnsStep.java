@@ -44,7 +44,7 @@ import org.xbill.DNS.Type;
 final class DnsStep {
 
     private static final int TIMEOUT_MILLIS = 3000;
-    private static final int LONGEST = 65535;
+    private static final int MAX_LENGTH = 65535;
     private static final int[] PRINTED_FLAGS = {Flags.QR, Flags.AA, Flags.TC, Flags.RD, Flags.RA, Flags.AD, Flags.CD};
 
     private final Agents agents;
@@ -139,7 +139,7 @@ final class DnsStep {
             socket.connect(server);
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.send(new DatagramPacket(query, query.length));
-            DatagramPacket answer = new DatagramPacket(new byte[LONGEST], LONGEST);
+            DatagramPacket answer = new DatagramPacket(new byte[MAX_LENGTH], MAX_LENGTH);
             socket.receive(answer);
             return Arrays.copyOf(answer.getData(), answer.getLength());
         }
@@ -205,8 +205,8 @@ final class DnsStep {
         return switch (record) {
             case SOARecord authority -> authority.rdataToString().replaceFirst("^(\\S+ \\S+) \\d+", "$1 <serial>");
             case AAAARecord address -> shortest(address.getAddress().getAddress());
-            case TXTRecord texts ->
-                texts.getStringsAsByteArrays().stream().map(DnsStep::quoted).collect(Collectors.joining(" "));
+            case TXTRecord strings ->
+                strings.getStringsAsByteArrays().stream().map(DnsStep::quoted).collect(Collectors.joining(" "));
             default -> record.rdataToString();
         };
     }

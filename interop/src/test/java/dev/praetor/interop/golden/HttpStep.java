@@ -50,16 +50,16 @@ final class HttpStep {
 
     Map<String, @Nullable Object> run(Map<String, @Nullable Object> step) throws IOException {
         String[] request = ((String) Objects.requireNonNull(step.get("http"))).split(" ", 2);
-        RawHttp.Answer answer = agents.of(step).send(request[0], request[1], headers(step), body(request[0], step));
+        RawHttp.Answer response = agents.of(step).send(request[0], request[1], headers(step), body(request[0], step));
         Map<String, @Nullable Object> got = new LinkedHashMap<>();
         got.put(
                 "status",
-                answer.hungUp()
+                response.hungUp()
                         ? "hung up"
-                        : BigDecimal.valueOf(answer.status()).stripTrailingZeros());
-        got.put("headers", keptHeaders(request[1], answer));
-        byte[] body = answer.body();
-        if ("gzip".equals(answer.headers().get("Content-Encoding"))) {
+                        : BigDecimal.valueOf(response.status()).stripTrailingZeros());
+        got.put("headers", keptHeaders(request[1], response));
+        byte[] body = response.body();
+        if ("gzip".equals(response.headers().get("Content-Encoding"))) {
             body = new GZIPInputStream(new ByteArrayInputStream(body)).readAllBytes();
         }
         addBody(got, step, request[1], body);
@@ -90,10 +90,10 @@ final class HttpStep {
         return method.equals("PUT") || method.equals("POST") ? new byte[0] : null;
     }
 
-    private static Map<String, @Nullable Object> keptHeaders(String target, RawHttp.Answer answer) {
+    private static Map<String, @Nullable Object> keptHeaders(String target, RawHttp.Answer response) {
         Map<String, @Nullable Object> kept = new LinkedHashMap<>();
         for (String name : KEPT_HEADERS) {
-            String value = answer.headers().get(name);
+            String value = response.headers().get(name);
             if (value == null) {
                 continue;
             }
@@ -106,7 +106,7 @@ final class HttpStep {
                     });
         }
         // Consul reports false in these responses even when there is a leader.
-        if (answer.status() >= 400 || "streaming".equals(answer.headers().get("X-Consul-Query-Backend"))) {
+        if (response.status() >= 400 || "streaming".equals(response.headers().get("X-Consul-Query-Backend"))) {
             kept.remove("X-Consul-KnownLeader");
         }
         if (target.contains("/connect/ca/leaf/")) {

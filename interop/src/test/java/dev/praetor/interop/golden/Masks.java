@@ -61,12 +61,12 @@ final class Masks {
             new Rule("-----BEGIN [A-Z ]*PRIVATE KEY-----.*?-----END [A-Z ]*PRIVATE KEY-----", "<private key>"));
 
     private final Map<String, Integer> ports;
-    private final String folder;
+    private final String directory;
     private final Map<String, String> uuids = new LinkedHashMap<>();
 
-    Masks(Map<String, Integer> ports, String folder) {
+    Masks(Map<String, Integer> ports, String directory) {
         this.ports = ports;
-        this.folder = folder;
+        this.directory = directory;
     }
 
     String text(String text) {
@@ -78,7 +78,7 @@ final class Masks {
         for (Map.Entry<String, Integer> port : ports.entrySet()) {
             masked = masked.replaceAll("\\b" + port.getValue() + "\\b", "<" + port.getKey() + ">");
         }
-        return masked.replace(folder, "<dir>");
+        return masked.replace(directory, "<dir>");
     }
 
     /** Masks command output, which needs extra patterns. */

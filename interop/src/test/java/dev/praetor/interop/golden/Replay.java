@@ -42,7 +42,7 @@ final class Replay {
     Replay(Agents agents, ListedSteps listed) {
         this.agents = agents;
         this.listed = listed;
-        Masks masks = new Masks(agents.variables().ports(), agents.folder().toString());
+        Masks masks = new Masks(agents.variables().ports(), agents.directory().toString());
         this.httpStep = new HttpStep(agents, masks);
         this.commandStep = new CommandStep(agents, masks);
         this.dnsStep = new DnsStep(agents, masks);
@@ -55,7 +55,7 @@ final class Replay {
             Map<String, @Nullable Object> step = steps.get(number);
             String key = transcript.name() + "[" + number + "]";
             awaitListed(key, step);
-            Map<String, @Nullable Object> got = answer(withShortWaitIfFutile(key, step));
+            Map<String, @Nullable Object> got = response(withShortWaitIfFutile(key, step));
             boolean failed = got != null && (got.containsKey("never") || got.containsKey("broken"));
             if (got == null || !step.containsKey("expect") && !failed) {
                 continue;
@@ -86,11 +86,11 @@ final class Replay {
             Map<String, @Nullable Object> waiting = new LinkedHashMap<>(step);
             waiting.put("until", step.get("http"));
             waiting.put("contains", text);
-            answer(waiting);
+            response(waiting);
         }
     }
 
-    private @Nullable Map<String, @Nullable Object> answer(Map<String, @Nullable Object> step)
+    private @Nullable Map<String, @Nullable Object> response(Map<String, @Nullable Object> step)
             throws InterruptedException {
         Map<String, @Nullable Object> filled = new LinkedHashMap<>();
         step.forEach((name, value) -> filled.put(
@@ -110,7 +110,7 @@ final class Replay {
                 return null;
             }
             if (filled.containsKey("until")) {
-                return awaitAnswer(filled);
+                return awaitResponse(filled);
             }
             if (filled.containsKey("http")) {
                 return request(filled);
@@ -140,7 +140,7 @@ final class Replay {
         FutureTask<Map<String, @Nullable Object>> response = new FutureTask<>(() -> httpStep.run(step));
         Thread.startVirtualThread(response);
         queries.awaitParked(response);
-        answer(Paths.map(meanwhile));
+        response(Paths.map(meanwhile));
         try {
             return response.get();
         } catch (ExecutionException e) {
@@ -148,20 +148,20 @@ final class Replay {
         }
     }
 
-    private @Nullable Map<String, @Nullable Object> awaitAnswer(Map<String, @Nullable Object> step)
+    private @Nullable Map<String, @Nullable Object> awaitResponse(Map<String, @Nullable Object> step)
             throws IOException, InterruptedException {
         String[] request = ((String) Objects.requireNonNull(step.get("until"))).split(" ", 2);
         boolean contains = step.containsKey("contains");
-        String wanted = (String) Objects.requireNonNull(step.get(contains ? "contains" : "lacks"));
+        String expected = (String) Objects.requireNonNull(step.get(contains ? "contains" : "lacks"));
         BigDecimal seconds = (BigDecimal) step.getOrDefault("seconds", BigDecimal.TEN);
         long end = System.nanoTime() + (long) (Objects.requireNonNull(seconds).doubleValue() * 1e9);
         Map<String, String> headers = step.containsKey("headers")
                 ? HttpStep.headers(step)
-                : agents.of(step).rights();
-        while (holds(agents.of(step), request, headers, wanted) != contains) {
+                : agents.of(step).permissions();
+        while (holds(agents.of(step), request, headers, expected) != contains) {
             if (System.nanoTime() > end) {
                 Map<String, @Nullable Object> never = new LinkedHashMap<>();
-                never.put("never", wanted);
+                never.put("never", expected);
                 return never;
             }
             Thread.sleep(50);
@@ -179,22 +179,22 @@ final class Replay {
         members.put("until", "GET /v1/agent/members?wan=1");
         members.put("contains", "\"" + name + ".");
         members.put("seconds", BigDecimal.ZERO);
-        if (awaitAnswer(members) == null) {
+        if (awaitResponse(members) == null) {
             Map<String, @Nullable Object> measured = new LinkedHashMap<>(step);
             measured.put("until", "GET /v1/coordinate/datacenters");
             measured.put("contains", "\"" + name + "\"");
-            awaitAnswer(measured);
+            awaitResponse(measured);
         }
     }
 
-    private static boolean holds(Agent agent, String[] request, Map<String, String> headers, String wanted) {
+    private static boolean holds(Agent agent, String[] request, Map<String, String> headers, String expected) {
         byte[] body = request[0].equals("PUT") || request[0].equals("POST") ? new byte[0] : null;
         try {
             String text =
                     new String(agent.send(request[0], request[1], headers, body).body(), StandardCharsets.UTF_8);
             // Match JSON with or without a space after colons.
-            return text.contains(wanted)
-                    || Json.write(Json.parse(text)).replace("\": ", "\":").contains(wanted.replace("\": ", "\":"));
+            return text.contains(expected)
+                    || Json.write(Json.parse(text)).replace("\": ", "\":").contains(expected.replace("\": ", "\":"));
         } catch (IOException | Json.Malformed notYet) {
             return false;
         }

@@ -195,12 +195,12 @@ record Scenarios(Path scratch, Map<String, String> environment) {
      * Returns a test for each wanted scenario, which waits for that scenario's replay. Closing the stream cancels any
      * replays that are still running.
      */
-    Stream<DynamicTest> tests(Predicate<Transcript> wanted) {
+    Stream<DynamicTest> tests(Predicate<Transcript> expected) {
         String chosen = System.getProperty(SELECTION);
         ExecutorService replays = Executors.newFixedThreadPool(PARALLELISM);
         List<DynamicTest> tests = (chosen == null ? SCENARIOS.stream() : Arrays.stream(chosen.split(",")))
                 .map(Transcript::read)
-                .filter(wanted)
+                .filter(expected)
                 .map(transcript -> {
                     Future<List<String>> problems = replays.submit(() -> replay(transcript));
                     return DynamicTest.dynamicTest(
@@ -219,7 +219,7 @@ record Scenarios(Path scratch, Map<String, String> environment) {
         String name = transcript.name();
         String executable = System.getProperty("praetor.golden.executable");
         ListedSteps listed = executable == null ? ListedSteps.forPraetor() : ListedSteps.forOtherBinary();
-        Path folder = Files.createDirectory(scratch.resolve(name));
+        Path directory = Files.createDirectory(scratch.resolve(name));
         // Under the name "consul", the output must match Consul's.
         Path program = Files.createSymbolicLink(
                 Files.createDirectory(scratch.resolve(name + "-bin")).resolve("consul"),
@@ -229,7 +229,7 @@ record Scenarios(Path scratch, Map<String, String> environment) {
         if (name.equals(WAITS_FOR_REBALANCING)) {
             variables.putAll(AgentEnvironment.SHORT_INTERVALS);
         }
-        try (Agents agents = new Agents(program, folder, variables, transcript.wakesBlockingQueries())) {
+        try (Agents agents = new Agents(program, directory, variables, transcript.wakesBlockingQueries())) {
             agents.start(Agents.FIRST, transcript.config(), true);
             for (Replay.Outcome outcome : new Replay(agents, listed).run(transcript)) {
                 ListedSteps.Divergence known = listed.divergence(outcome.key());

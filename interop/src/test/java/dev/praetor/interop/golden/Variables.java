@@ -19,12 +19,12 @@ final class Variables {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{(\\w+)}");
 
     private final Map<String, Integer> ports;
-    private final String folder;
+    private final String directory;
     private final Map<String, String> saved = new HashMap<>();
 
-    Variables(Map<String, Integer> ports, String folder) {
+    Variables(Map<String, Integer> ports, String directory) {
         this.ports = ports;
-        this.folder = folder;
+        this.directory = directory;
         saved.put("private", "PRIVATE"); // used in the PEM headers of test keys
     }
 
@@ -66,6 +66,6 @@ final class Variables {
         if (ports.containsKey(name)) {
             return String.valueOf(ports.get(name));
         }
-        return name.equals("dir") ? folder : otherwise;
+        return name.equals("dir") ? directory : otherwise;
     }
 }

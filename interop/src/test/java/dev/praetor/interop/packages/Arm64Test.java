@@ -19,21 +19,21 @@ import org.junit.jupiter.api.io.TempDir;
 final class Arm64Test {
 
     @Test
-    void serverStoresAKey(@TempDir Path folder) throws IOException, InterruptedException, URISyntaxException {
+    void serverStoresAKey(@TempDir Path directory) throws IOException, InterruptedException, URISyntaxException {
         Profile.require("packages");
-        Outside.require("/usr/bin/qemu-aarch64-static");
-        Path program = folder.resolve("program");
+        HostSystem.require("/usr/bin/qemu-aarch64-static");
+        Path program = directory.resolve("program");
         Files.createDirectory(program);
-        Outside.run(
-                folder,
+        HostSystem.run(
+                directory,
                 "tar",
                 "-C",
                 program.toString(),
                 "--strip-components=1",
                 "-xzf",
-                Outside.madeWithDebian("-linux-arm64.tar.gz").toString());
-        Path root = Outside.debianFiles(folder, "arm64", "libc6", "libstdc++6", "libgcc-s1", "zlib1g");
-        assertThat(Outside.inside("arm64.sh", folder, root, program)).endsWith("blue");
-        Outside.run(folder, "rm", "-rf", root.toString());
+                HostSystem.builtOnDebian("-linux-arm64.tar.gz").toString());
+        Path root = HostSystem.debianFiles(directory, "arm64", "libc6", "libstdc++6", "libgcc-s1", "zlib1g");
+        assertThat(HostSystem.inside("arm64.sh", directory, root, program)).endsWith("blue");
+        HostSystem.run(directory, "rm", "-rf", root.toString());
     }
 }

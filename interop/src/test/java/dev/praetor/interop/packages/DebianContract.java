@@ -28,25 +28,25 @@ abstract class DebianContract {
     }
 
     @Test
-    void packageAndArchiveNeedNothingElse(@TempDir Path folder)
+    void packageAndArchiveAreSelfContained(@TempDir Path directory)
             throws IOException, InterruptedException, URISyntaxException {
         Profile.require("packages");
-        Outside.require("/usr/sbin/debootstrap");
-        Path root = Outside.debian(folder, release);
+        HostSystem.require("/usr/sbin/debootstrap");
+        Path root = HostSystem.debian(directory, release);
 
-        Files.copy(Outside.made("_amd64.deb"), root.resolve("package.deb"));
+        Files.copy(HostSystem.created("_amd64.deb"), root.resolve("package.deb"));
         if (withUpgrade) {
             Files.createFile(root.resolve("with-upgrade"));
         }
-        String printed = Outside.within(root, "life.sh", folder);
+        String printed = HostSystem.within(root, "life.sh", directory);
         assertThat(printed).endsWith("the system is as it was\n");
         if (withUpgrade) {
             assertThat(printed).containsPattern("kept all keys: [1-9]");
         }
 
-        Files.copy(Outside.made("-linux-x64.tar.gz"), root.resolve("praetor.tar.gz"));
-        assertThat(Outside.within(root, "archive.sh", folder)).endsWith("blue\n");
+        Files.copy(HostSystem.created("-linux-x64.tar.gz"), root.resolve("praetor.tar.gz"));
+        assertThat(HostSystem.within(root, "archive.sh", directory)).endsWith("blue\n");
         // JUnit's cleanup would warn about every symbolic link.
-        Outside.run(folder, "rm", "-rf", root.toString());
+        HostSystem.run(directory, "rm", "-rf", root.toString());
     }
 }

@@ -19,15 +19,16 @@ import org.junit.jupiter.api.io.TempDir;
 final class ImageTest {
 
     @Test
-    void serverKeepsAKeyInItsVolume(@TempDir Path folder) throws IOException, InterruptedException, URISyntaxException {
+    void serverPersistsAKeyInItsVolume(@TempDir Path directory)
+            throws IOException, InterruptedException, URISyntaxException {
         Profile.require("packages");
-        Outside.require("/usr/bin/unshare");
+        HostSystem.require("/usr/bin/unshare");
         // Runs in temporary mount, network and PID namespaces.
-        String printed = Outside.inside(
+        String printed = HostSystem.inside(
                 "image.sh",
-                folder,
-                Outside.madeWithDebian("-image-amd64.tar"),
-                folder,
+                directory,
+                HostSystem.builtOnDebian("-image-amd64.tar"),
+                directory,
                 Executable.root().resolve("examples/containers/kubernetes.yaml"));
         assertThat(printed)
                 .contains("the digests are right\n")
@@ -44,16 +45,18 @@ final class ImageTest {
                 .contains(" dev.praetor.cli.Main source: shared objects file\n")
                 .endsWith("an older processor runs it, or there is no emulator\n");
         // JUnit's cleanup would warn about every symbolic link.
-        Outside.run(folder, "rm", "-rf", folder.resolve("root").toString());
+        HostSystem.run(directory, "rm", "-rf", directory.resolve("root").toString());
     }
 
     @Test
-    void runcRunsAServerWithAVolume(@TempDir Path folder) throws IOException, InterruptedException, URISyntaxException {
+    void runcRunsAServerWithAVolume(@TempDir Path directory)
+            throws IOException, InterruptedException, URISyntaxException {
         Profile.require("packages");
-        Outside.require("/usr/sbin/runc");
-        String printed = Outside.inside("image-runc.sh", folder, Outside.madeWithDebian("-image-amd64.tar"), folder);
-        Outside.run(folder, "rm", "-rf", folder.resolve("root").toString());
-        Outside.require(
+        HostSystem.require("/usr/sbin/runc");
+        String printed =
+                HostSystem.inside("image-runc.sh", directory, HostSystem.builtOnDebian("-image-amd64.tar"), directory);
+        HostSystem.run(directory, "rm", "-rf", directory.resolve("root").toString());
+        HostSystem.require(
                 !printed.contains("this machine does not let runc run a container"),
                 "a machine that allows containers: " + printed);
         assertThat(printed)

@@ -21,9 +21,9 @@ final class MaintainerScriptsTest {
                 "policy_can_forbid_the_restart",
                 "only_purge_disables_the_service"
             })
-    void scenarioPasses(String scenario, @TempDir Path folder)
+    void scenarioPasses(String scenario, @TempDir Path directory)
             throws IOException, InterruptedException, URISyntaxException {
-        Outside.require("/usr/bin/deb-systemd-helper");
-        Outside.inside("maintainer-scripts.sh", folder, Executable.root(), Path.of(scenario));
+        HostSystem.require("/usr/bin/deb-systemd-helper");
+        HostSystem.inside("maintainer-scripts.sh", directory, Executable.root(), Path.of(scenario));
     }
 }

@@ -51,7 +51,7 @@ final class ClientAgentTest {
     }
 
     @Test
-    void callsGoToTheServerAndServicesComeIntoTheCatalog() throws IOException {
+    void forwardsRequestsAndSyncsServices() throws IOException {
         try (TestAgent server = server();
                 TestAgent client = client(server)) {
             assertThat(client.get("/v1/agent/self").body()).contains("\"Server\":false", "\"known_servers\":\"1\"");
@@ -76,7 +76,7 @@ final class ClientAgentTest {
     }
 
     @Test
-    void itServesAConsulServerToo() throws IOException {
+    void worksWithAConsulServer() throws IOException {
         RealConsul consul = RealConsul.needed();
         try (TestAgent server =
                         TestAgent.start(consul, directory, List.of("-dev", "-node", "server", "-encrypt", KEY));
@@ -94,7 +94,7 @@ final class ClientAgentTest {
     }
 
     @Test
-    void oneThatLeavesIsTakenOutOfTheCatalog() throws IOException {
+    void leavingAgentIsDeregistered() throws IOException {
         try (TestAgent server = server();
                 TestAgent client = client(server)) {
             await().until(() -> server.get("/v1/catalog/nodes").body().contains("\"client\""));
@@ -111,7 +111,7 @@ final class ClientAgentTest {
     }
 
     @Test
-    void oneThatIsKilledIsFoundToHaveFailed() throws IOException {
+    void killedAgentIsMarkedFailed() throws IOException {
         try (TestAgent server = server();
                 TestAgent client = client(server)) {
             await().until(() -> server.get("/v1/health/node/client").body().contains("\"passing\""));
@@ -123,7 +123,7 @@ final class ClientAgentTest {
     }
 
     @Test
-    void withoutAServerCallsAreRefusedAndItsOwnServicesAreStillKnown() throws IOException {
+    void servesOnlyLocalStateWithoutAServer() throws IOException {
         TestAgent server = server();
         try (server;
                 TestAgent client = client(server)) {

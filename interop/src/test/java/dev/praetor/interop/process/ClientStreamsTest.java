@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.base.json.JsonTree;
-import dev.praetor.interop.agent.DenyingAgents;
+import dev.praetor.interop.agent.DefaultDenyAgents;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.RealConsul;
@@ -43,7 +43,7 @@ final class ClientStreamsTest {
         OURS_AND_CONSUL
     }
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String WEB = "/v1/health/service/web";
 
     @TempDir
@@ -76,9 +76,9 @@ final class ClientStreamsTest {
      * Returns the normalized instances of a response. Streaming does not distinguish empty from absent metadata, and
      * agents before 1.13 omit {@code PeerName}.
      */
-    private static @Nullable Object instances(HttpResponse<String> answer) {
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return withoutEmpty(JsonTree.parse(answer.body().getBytes(StandardCharsets.UTF_8)));
+    private static @Nullable Object instances(HttpResponse<String> response) {
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return withoutEmpty(JsonTree.parse(response.body().getBytes(StandardCharsets.UTF_8)));
     }
 
     private static @Nullable Object withoutEmpty(@Nullable Object value) {
@@ -99,17 +99,17 @@ final class ClientStreamsTest {
         return kept;
     }
 
-    private static String index(HttpResponse<String> answer) {
-        return answer.headers().firstValue("X-Consul-Index").orElseThrow();
+    private static String index(HttpResponse<String> response) {
+        return response.headers().firstValue("X-Consul-Index").orElseThrow();
     }
 
-    private static void isStreamed(HttpResponse<String> answer) {
-        assertThat(answer.headers().firstValue("X-Consul-Query-Backend")).hasValue("streaming");
+    private static void isStreamed(HttpResponse<String> response) {
+        assertThat(response.headers().firstValue("X-Consul-Query-Backend")).hasValue("streaming");
     }
 
     @ParameterizedTest
     @EnumSource
-    void healthReadsAreTheServersWhileInstancesComeChangeAndGo(Pair pair) throws IOException {
+    void healthReadsMatchTheServerAsInstancesChange(Pair pair) throws IOException {
         List<String> flags = List.of("-dev", "-node", "server");
         TestAgent server = pair == Pair.OURS_AND_CONSUL
                 ? TestAgent.start(RealConsul.needed(), directory, flags)
@@ -151,7 +151,7 @@ final class ClientStreamsTest {
             HttpResponse<String> woken = blocking.join();
             isStreamed(woken);
             assertThat(index(woken)).isNotEqualTo(index);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(instances(client.get(WEB + "?cached")))
                             .isEqualTo(instances(server.get(WEB)))
                             .isEqualTo(instances(client.get(WEB))));
@@ -161,7 +161,7 @@ final class ClientStreamsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void itFollowsAnotherServerWhenItsOwnIsKilled(boolean ours) throws IOException {
+    void streamFailsOverWhenItsServerIsKilled(boolean ours) throws IOException {
         List<Integer> ports = Ports.free(3);
         for (int number = 1; number <= 3; number++) {
             running.add(TestAgent.launch(
@@ -184,7 +184,7 @@ final class ClientStreamsTest {
         servers.forEach(TestAgent::awaitLeader);
         TestAgent client = client(ours, "127.0.0.71:" + ports.get(1), "127.0.0.72:" + ports.get(1));
         register(client, "web-1");
-        await().atMost(PATIENCE).until(() -> client.get(WEB + "?cached").body().contains("web-1"));
+        await().atMost(TIMEOUT).until(() -> client.get(WEB + "?cached").body().contains("web-1"));
 
         TestAgent followed = servers.stream()
                 .filter(server -> server.log().contains("new subscription"))
@@ -192,7 +192,7 @@ final class ClientStreamsTest {
                 .orElseThrow();
         followed.kill();
         register(client, "web-2");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(client.get(WEB + "?cached").body()).contains("web-1", "web-2"));
     }
@@ -203,17 +203,17 @@ final class ClientStreamsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void whatATokenMayDoCountsForItsUsersAtOnce(boolean ours) throws IOException {
+    void permissionChangesApplyImmediately(boolean ours) throws IOException {
         RealConsul consul = ours ? null : RealConsul.needed();
-        TestAgent server = DenyingAgents.server(directory);
+        TestAgent server = DefaultDenyAgents.server(directory);
         running.add(server);
         Path data = Files.createDirectories(directory.resolve("client"));
-        TestAgent client = DenyingAgents.client(consul, directory, data, server);
+        TestAgent client = DefaultDenyAgents.client(consul, directory, data, server);
         running.add(client);
         server.put(
-                "/v1/catalog/register" + DenyingAgents.AS_ROOT,
+                "/v1/catalog/register" + DefaultDenyAgents.AS_ROOT,
                 "{\"Node\": \"outside\", \"Address\": \"10.0.0.1\", \"Service\": {\"Service\": \"web\"}}");
-        DenyingAgents.giveToken(
+        DefaultDenyAgents.giveToken(
                 server,
                 "aaaaaaaa-0000-4000-8000-000000000002",
                 "service \"web\" { policy = \"read\" } node_prefix \"\" { policy = \"read\" }");
@@ -224,19 +224,19 @@ final class ClientStreamsTest {
         assertThat(unknown.statusCode()).isEqualTo(403);
         assertThat(unknown.body()).endsWith("ACL not found");
         server.put(
-                "/v1/acl/policy" + DenyingAgents.AS_ROOT,
+                "/v1/acl/policy" + DefaultDenyAgents.AS_ROOT,
                 "{\"Name\": \"unused\", \"Rules\": \"key \\\"a\\\" { policy = \\\"read\\\" }\"}");
         assertThat(client.get(path).body()).contains("outside");
     }
 
     @Test
-    void ourClientWaitsInTheUsualWayWhereServersOfferNoStreams() throws IOException {
+    void fallsBackToBlockingQueriesWithoutStreaming() throws IOException {
         TestAgent server = TestAgent.start(
                 directory, List.of("-dev", "-node", "server", "-hcl", "rpc { enable_streaming = false }"));
         running.add(server);
         TestAgent client = client(true, server.lanAddress());
         register(client, "web-1");
-        await().atMost(PATIENCE).until(() -> client.get(WEB + "?cached").body().contains("web-1"));
+        await().atMost(TIMEOUT).until(() -> client.get(WEB + "?cached").body().contains("web-1"));
         String index = index(client.get(WEB));
         CompletableFuture<HttpResponse<String>> blocking =
                 CompletableFuture.supplyAsync(() -> client.get(WEB + "?wait=120s&index=" + index));

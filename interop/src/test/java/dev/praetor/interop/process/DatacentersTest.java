@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class DatacentersTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     private Path directory;
@@ -48,45 +48,45 @@ final class DatacentersTest {
         return all;
     }
 
-    private static String text(HttpResponse<String> answer) {
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return answer.body();
+    private static String text(HttpResponse<String> response) {
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body();
     }
 
     private static void knowEachOther(TestAgent one, TestAgent other) {
         for (TestAgent agent : List.of(one, other)) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> agent.get("/v1/catalog/datacenters").body().contains("dc1")
                             && agent.get("/v1/catalog/datacenters").body().contains("dc2"));
         }
     }
 
     @Test
-    void aDatacenterOfConsulAndOneOfOursAnswerForEachOther() {
+    void federatesWithAConsulDatacenter() {
         RealConsul consul = RealConsul.needed();
         TestAgent ours = started(TestAgent.start(directory, flags("dc1", "ours")));
         TestAgent theirs = started(TestAgent.start(consul, directory, joining(flags("dc2", "theirs"), ours)));
         knowEachOther(ours, theirs);
-        answersFor(ours, theirs, "dc2");
-        answersFor(theirs, ours, "dc1");
+        responsesFor(ours, theirs, "dc2");
+        responsesFor(theirs, ours, "dc1");
     }
 
     /** Tests writes, reads, blocking queries and prepared query failover from one agent to the other's datacenter. */
-    private static void answersFor(TestAgent here, TestAgent there, String name) {
+    private static void responsesFor(TestAgent here, TestAgent present, String name) {
         String dc = "?dc=" + name;
         String key = "/v1/kv/in-" + name;
         assertThat(text(here.put(key + dc, "one"))).startsWith("true");
-        assertThat(text(there.get(key + "?raw"))).isEqualTo("one");
+        assertThat(text(present.get(key + "?raw"))).isEqualTo("one");
         assertThat(here.get(key + "?raw").statusCode()).isEqualTo(404);
 
         String index = here.get(key + dc).headers().firstValue("X-Consul-Index").orElseThrow();
         CompletableFuture<HttpResponse<String>> waiting =
                 CompletableFuture.supplyAsync(() -> here.get(key + dc + "&raw&wait=60s&index=" + index));
-        there.put(key, "two");
+        present.put(key, "two");
         assertThat(text(waiting.join())).isEqualTo("two");
 
-        there.put("/v1/agent/service/register", "{\"Name\": \"only-" + name + "\", \"Port\": 7}");
-        await().atMost(PATIENCE)
+        present.put("/v1/agent/service/register", "{\"Name\": \"only-" + name + "\", \"Port\": 7}");
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(text(here.get("/v1/health/service/only-" + name + dc)))
                         .contains("only-" + name));
         here.post("/v1/query", """
@@ -97,7 +97,7 @@ final class DatacentersTest {
     }
 
     @Test
-    void clientAgentsOfConsulFollowServicesElsewhere() {
+    void consulClientAgentsWatchRemoteServices() {
         RealConsul consul = RealConsul.needed();
         TestAgent near = started(TestAgent.start(directory, flags("dc1", "near")));
         TestAgent far = started(TestAgent.start(directory, joining(flags("dc2", "far"), near)));
@@ -115,7 +115,7 @@ final class DatacentersTest {
         String path = "/v1/health/service/web?dc=dc2";
         assertThat(text(client.get(path + "&cached"))).isEqualTo("[]");
         far.put("/v1/agent/service/register", "{\"Name\": \"web\", \"Port\": 7}");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(text(client.get(path + "&cached"))).contains("\"Port\":7"));
         assertThat(client.get(path + "&cached").headers().firstValue("X-Consul-Query-Backend"))
@@ -148,11 +148,11 @@ final class DatacentersTest {
         }
         far.forEach(TestAgent::awaitLeader);
         // The first server adds the servers that joined only the LAN pool to the WAN pool.
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> near.get("/v1/agent/members?wan=1").body().contains("far-3.dc2"));
         assertThat(text(near.put("/v1/kv/key?dc=dc2", "kept"))).startsWith("true");
         far.getFirst().kill();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(text(near.get("/v1/kv/key?dc=dc2&raw"))).isEqualTo("kept"));
         assertThat(text(near.get("/v1/catalog/datacenters"))).contains("dc2");

@@ -57,7 +57,7 @@ final class DeadInstancesTest {
             assertThat(isFound(agent, resolver, "killed")).isTrue();
             assertThat(isFound(agent, resolver, "hanging")).isTrue();
 
-            long began = System.nanoTime();
+            long started = System.nanoTime();
             Duration cpu = cpu(agent);
             killed.kill();
             hanging.hang();
@@ -66,7 +66,7 @@ final class DeadInstancesTest {
                     .atMost(limit)
                     .until(() -> isGone(agent, resolver, "killed") && isGone(agent, resolver, "hanging"));
 
-            double seconds = (System.nanoTime() - began) / 1e9;
+            double seconds = (System.nanoTime() - started) / 1e9;
             reporter.publishEntry("both instances gone after", "%.2f s".formatted(seconds));
             reporter.publishEntry(
                     "CPU of the agent with %d checks every %s".formatted(SERVICES, INTERVAL),
@@ -89,21 +89,21 @@ final class DeadInstancesTest {
     }
 
     private static boolean isFound(TestAgent agent, SimpleResolver resolver, String service) throws IOException {
-        return passesHealth(agent, service) && answersDns(resolver, service);
+        return passesHealth(agent, service) && servesDns(resolver, service);
     }
 
     private static boolean isGone(TestAgent agent, SimpleResolver resolver, String service) throws IOException {
-        return !passesHealth(agent, service) && !answersDns(resolver, service);
+        return !passesHealth(agent, service) && !servesDns(resolver, service);
     }
 
     private static boolean passesHealth(TestAgent agent, String service) {
         return agent.get("/v1/health/service/" + service + "?passing").body().contains("\"" + service + "\"");
     }
 
-    private static boolean answersDns(SimpleResolver resolver, String service) throws IOException {
+    private static boolean servesDns(SimpleResolver resolver, String service) throws IOException {
         Name name = Name.fromString(service + ".service.consul.");
-        Message answer = resolver.send(Message.newQuery(Record.newRecord(name, Type.A, DClass.IN)));
-        return !answer.getSection(Section.ANSWER).isEmpty();
+        Message response = resolver.send(Message.newQuery(Record.newRecord(name, Type.A, DClass.IN)));
+        return !response.getSection(Section.ANSWER).isEmpty();
     }
 
     private static Duration cpu(TestAgent agent) {

@@ -68,7 +68,7 @@ final class DurabilityTest {
     }
 
     @Test
-    void servicesOfTheAgentAreThereAfterARestart() {
+    void agentServicesSurviveARestart() {
         try (TestAgent agent = TestAgent.durable(directory)) {
             assertThat(agent.put("/v1/agent/service/register", "{\"Name\": \"kept\", \"Port\": 4711}")
                             .statusCode())

@@ -33,7 +33,7 @@ final class DurableProfileTest {
     private Path directory;
 
     @Test
-    void holdsSamplesAndLeavesNoFiles() throws IOException {
+    void containsSamplesAndLeavesNoFiles() throws IOException {
         Path working = Files.createDirectory(directory.resolve("working"));
         Path script = directory.resolve("praetor");
         Files.writeString(script, "#!/bin/sh\ncd " + working + " && exec " + Executable.path() + " \"$@\"\n");

@@ -84,17 +84,17 @@ final class EventLoopTest {
                 "/v1/agent/self",
                 "/v1/agent/metrics?format=prometheus",
             })
-    void readsLeaveTheLoopAtOnce(String path) throws IOException {
+    void readsDoNotBlockTheLoop(String path) throws IOException {
         check(200, () -> agent.get(path));
     }
 
     @Test
-    void longPathsLeaveTheLoopAtOnce() throws IOException {
+    void longPathsDoNotBlockTheLoop() throws IOException {
         check(404, () -> agent.get("/v1/kv/" + "a/".repeat(3_000) + "?recurse"));
     }
 
     @Test
-    void longFiltersLeaveTheLoopAtOnce() throws IOException {
+    void longFiltersDoNotBlockTheLoop() throws IOException {
         check(
                 200,
                 () -> agent.get(
@@ -102,7 +102,7 @@ final class EventLoopTest {
     }
 
     @Test
-    void writesLeaveTheLoopAtOnce() throws IOException {
+    void writesDoNotBlockTheLoop() throws IOException {
         String value = "x".repeat(400_000);
         check(200, () -> agent.put("/v1/kv/large", value));
         String tags =
@@ -111,20 +111,20 @@ final class EventLoopTest {
     }
 
     private static void check(int status, Supplier<HttpResponse<String>> request) throws IOException {
-        long least = Long.MAX_VALUE;
+        long min = Long.MAX_VALUE;
         int length = 0;
         long start = loopNanos();
         for (int attempt = 0; attempt < TRIES; attempt++) {
             long before = loopNanos();
             HttpResponse<String> response = request.get();
-            least = Math.min(least, loopNanos() - before);
+            min = Math.min(min, loopNanos() - before);
             assertThat(response.statusCode()).as(response::body).isEqualTo(status);
             length = response.body().length();
         }
         assertThat(loopNanos())
                 .as("CPU time of the threads named http-*, which must include the event loops")
                 .isGreaterThan(start);
-        assertThat(least)
+        assertThat(min)
                 .as("nanoseconds on event loops for a response of %d characters", length)
                 .isLessThan(LIMIT_NANOS + LIMIT_NANOS_PER_MEGABYTE * length / 1_000_000);
     }

@@ -43,7 +43,7 @@ final class JavaOptionsTest {
     }
 
     @Test
-    void openQuoteIsNamed() throws IOException, InterruptedException {
+    void reportsAnUnmatchedQuote() throws IOException, InterruptedException {
         Process process = command("-Dname='x");
         assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .isEqualTo("praetor: PRAETOR_JAVA_OPTIONS has an unmatched ': -Dname='x\n");
@@ -61,7 +61,7 @@ final class JavaOptionsTest {
      * serve no requests.
      */
     @Test
-    void agentWhoseHeapIsFullEndsAndSaysWhatToDo() throws IOException {
+    void agentWithAFullHeapExitsWithAdvice() throws IOException {
         Path script = directory.resolve("praetor");
         Files.writeString(
                 script,

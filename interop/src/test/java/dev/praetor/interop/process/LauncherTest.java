@@ -83,7 +83,7 @@ final class LauncherTest {
     }
 
     @Test
-    void passesTheReleaseAndTheNameItWasCalledBy() throws IOException {
+    void passesTheReleaseAndCommandName() throws IOException {
         java("echo \"$@\"");
         Files.writeString(home.resolve("lib/release"), "1.2.3 0123abcd\n");
         Path link = Files.createSymbolicLink(directory.resolve("consul"), Path.of(launcher));

@@ -87,7 +87,7 @@ final class MovedServersTest {
     }
 
     @Test
-    void oneServerMovesWhileTheOthersGoOnAndHealthTellsWhenItIsBack() {
+    void oneServerChangesItsAddressWithoutAnOutage() {
         start(61);
         TestAgent first = running.getFirst();
         await().atMost(LIMIT).until(() -> health(first) == 200);
@@ -101,7 +101,7 @@ final class MovedServersTest {
     }
 
     @Test
-    void allServersComeBackAtOtherAddressesAndVote() {
+    void allServersRestartAtNewAddressesAndElectALeader() {
         start(41);
         await().atMost(LIMIT).until(() -> accepts(running.getFirst(), "before"));
         assertThat(raft(running.getFirst())).contains(addresses(41));

@@ -70,15 +70,15 @@ final class RemovalTest {
     }
 
     private void remove(String body, String by) {
-        HttpResponse<String> answer = server.put("/v1/praetor/remove", body);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        assertThat(answer.body().replace(": ", ":")).contains("\"Removed\":true", "\"By\":\"" + by + "\"");
+        HttpResponse<String> response = server.put("/v1/praetor/remove", body);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        assertThat(response.body().replace(": ", ":")).contains("\"Removed\":true", "\"By\":\"" + by + "\"");
     }
 
-    private void refuses(String body, int status, String... words) {
-        HttpResponse<String> answer = server.put("/v1/praetor/remove", body);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
-        assertThat(answer.body()).contains(words);
+    private void rejects(String body, int status, String... words) {
+        HttpResponse<String> response = server.put("/v1/praetor/remove", body);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+        assertThat(response.body()).contains(words);
     }
 
     private void awaitFailure() {
@@ -87,13 +87,13 @@ final class RemovalTest {
     }
 
     /** Registers a marker service and waits for it to reach the catalog, which shows that the agent has synced. */
-    private void awaitSynchronisation(TestAgent client, String name) {
+    private void awaitSync(TestAgent client, String name) {
         client.put("/v1/agent/service/register", "{\"Name\": \"" + name + "\"}");
         await().until(() -> server.get("/v1/catalog/services").body().contains("\"" + name + "\""));
     }
 
     @Test
-    void anInstanceOfALivingAgentIsGoneAlsoAfterItsRestart() throws IOException {
+    void removalFromALiveAgentSurvivesItsRestart() throws IOException {
         try (TestAgent client = TestAgent.start(directory, client())) {
             register(client);
             remove(REMOVE_WEB, "agent");
@@ -103,51 +103,51 @@ final class RemovalTest {
             client.kill();
         }
         try (TestAgent client = TestAgent.start(directory, client())) {
-            awaitSynchronisation(client, "later");
+            awaitSync(client, "later");
             assertThat(isInCatalog()).isFalse();
             assertThat(isKnownTo(client)).isFalse();
         }
     }
 
     @Test
-    void oneThatIsRegisteredAgainStays() throws IOException {
+    void reregisteredInstanceStays() throws IOException {
         try (TestAgent client = TestAgent.start(directory, client())) {
             register(client);
             remove(REMOVE_WEB, "agent");
             // Races with the agent learning of the removal.
             register(client);
-            awaitSynchronisation(client, "later");
+            awaitSync(client, "later");
             assertThat(isInCatalog()).isTrue();
             assertThat(isKnownTo(client)).isTrue();
         }
         try (TestAgent client = TestAgent.start(directory, client())) {
-            awaitSynchronisation(client, "latest");
+            awaitSync(client, "latest");
             assertThat(isInCatalog()).isTrue();
         }
     }
 
     @Test
-    void oneOfAConfigurationFileComesBackWithAReload() throws IOException {
+    void configuredInstanceReturnsAfterAReload() throws IOException {
         Path file = Files.writeString(directory.resolve("web.hcl"), "service { id = \"web-1\" name = \"web\" }");
         try (TestAgent client = TestAgent.start(directory, client("-config-file", file.toString()))) {
             await().until(this::isInCatalog);
             remove(REMOVE_WEB, "agent");
             await().until(() -> !isKnownTo(client));
             await().until(() ->
-                    client.log().contains("Service was removed through the servers, but is in the configuration"));
+                    client.log().contains("Service was deregistered remotely but is defined in a configuration file"));
             client.put("/v1/agent/reload", "");
             await().until(this::isInCatalog);
-            awaitSynchronisation(client, "later");
+            awaitSync(client, "later");
             assertThat(isInCatalog()).isTrue();
         }
     }
 
     @Test
-    void aKilledAgentIsGoneWithItsLastInstanceAndComesBackWithoutIt() throws IOException {
+    void killedAgentIsRemovedWithItsLastInstanceAndRejoinsWithoutIt() throws IOException {
         try (TestAgent client = TestAgent.start(directory, client())) {
             register(client);
             client.put("/v1/agent/service/register", "{\"Name\": \"other\"}");
-            refuses("{\"Node\": \"client\"}", 409, "Node \"client\" is alive", "praetor leave");
+            rejects("{\"Node\": \"client\"}", 409, "Node \"client\" is alive", "praetor leave");
             client.kill();
             awaitFailure();
             remove(REMOVE_WEB, "catalog");
@@ -158,7 +158,7 @@ final class RemovalTest {
                     .contains("\"client\"");
         }
         try (TestAgent client = TestAgent.start(directory, client())) {
-            awaitSynchronisation(client, "later");
+            awaitSync(client, "later");
             assertThat(isInCatalog()).isFalse();
             assertThat(client.get("/v1/agent/services").body()).doesNotContain("web-1", "other");
             // RPC can overtake gossip, and only a member that is known to be alive can fail.
@@ -172,7 +172,7 @@ final class RemovalTest {
     }
 
     @Test
-    void anAgentThatWasAwayHearsOfItThoughTheServerWasRestarted() throws IOException {
+    void offlineAgentLearnsOfARemovalAfterAServerRestart() throws IOException {
         server.close();
         server = TestAgent.durable(directory);
         try (TestAgent client = TestAgent.start(directory, client())) {
@@ -185,7 +185,7 @@ final class RemovalTest {
         server.close();
         server = TestAgent.durable(directory);
         try (TestAgent client = TestAgent.start(directory, client())) {
-            awaitSynchronisation(client, "later");
+            awaitSync(client, "later");
             assertThat(isInCatalog()).isFalse();
             assertThat(client.get("/v1/agent/services").body())
                     .contains("\"other\"")
@@ -194,15 +194,15 @@ final class RemovalTest {
     }
 
     @Test
-    void whatCameFromOutsideGoesFromTheCatalog() throws IOException {
+    void removesAnExternalService() throws IOException {
         server.put(
                 "/v1/catalog/register",
                 "{\"Node\": \"outside\", \"Address\": \"10.0.0.1\", \"Service\": {\"ID\": \"web-1\", \"Service\":"
                         + " \"web\"}}");
-        refuses("{}", 400, "Must provide Node");
-        refuses("{\"Node\": \"nowhere\"}", 404, "no node \"nowhere\"");
-        refuses("{\"Node\": \"outside\", \"ServiceID\": \"web\"}", 404, "no service with the ID \"web\"");
-        refuses("{\"Node\": \"server\", \"ServiceID\": \"consul\"}", 409, "is the server on node \"server\"");
+        rejects("{}", 400, "Must provide Node");
+        rejects("{\"Node\": \"nowhere\"}", 404, "no node \"nowhere\"");
+        rejects("{\"Node\": \"outside\", \"ServiceID\": \"web\"}", 404, "no service with the ID \"web\"");
+        rejects("{\"Node\": \"server\", \"ServiceID\": \"consul\"}", 409, "is the server on node \"server\"");
         remove("{\"Node\": \"outside\", \"ServiceID\": \"web-1\"}", "catalog");
         assertThat(isInCatalog()).isFalse();
         assertThat(server.get("/v1/catalog/nodes").body()).contains("\"outside\"");
@@ -215,31 +215,31 @@ final class RemovalTest {
     }
 
     @Test
-    void anAgentOfARealConsulHasToBeToldByItsOwner() throws IOException {
+    void consulAgentRequiresManualDeregistration() throws IOException {
         RealConsul consul = RealConsul.needed();
         try (TestAgent client = TestAgent.start(consul, directory, client())) {
             register(client);
-            refuses(REMOVE_WEB, 409, "is not Praetor's", "consul services deregister -id=web-1", "\"Force\": true");
+            rejects(REMOVE_WEB, 409, "is not Praetor's", "consul services deregister -id=web-1", "\"Force\": true");
             assertThat(isInCatalog()).isTrue();
             remove("{\"Node\": \"client\", \"ServiceID\": \"web-1\", \"Force\": true}", "catalog");
             assertThat(isInCatalog()).isFalse();
             server.put("/v1/agent/service/register", "{\"Name\": \"own\"}");
             remove("{\"Node\": \"server\", \"ServiceID\": \"own\"}", "agent");
             await().until(() -> !server.get("/v1/agent/services").body().contains("\"own\""));
-            awaitSynchronisation(client, "later");
+            awaitSync(client, "later");
             assertThat(client.log()).as("what is told to others").doesNotContain("Unhandled", "praetor:");
         }
     }
 
     @Test
-    void serversOfARealConsulDoNotKnowTheRequest() throws IOException {
+    void consulServersRejectTheRequest() throws IOException {
         RealConsul consul = RealConsul.needed();
         server.close();
         server = TestAgent.start(consul, directory, List.of("-dev", "-node", "server"));
         try (TestAgent client = TestAgent.start(directory, client())) {
             register(client);
-            HttpResponse<String> answer = client.put("/v1/praetor/remove", REMOVE_WEB);
-            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(501);
+            HttpResponse<String> response = client.put("/v1/praetor/remove", REMOVE_WEB);
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(501);
         }
     }
 }

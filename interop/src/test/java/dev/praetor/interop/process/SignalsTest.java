@@ -21,7 +21,7 @@ final class SignalsTest {
     private Path directory;
 
     @Test
-    void agentPrintsItsMetricsReloadsAndEnds() throws IOException, InterruptedException {
+    void signalsDumpMetricsReloadAndStop() throws IOException, InterruptedException {
         try (TestAgent agent = TestAgent.start(underNohup(), directory, List.of("-dev"))) {
             awaitMetric(
                     agent,

@@ -34,7 +34,7 @@ final class StartTest {
     }
 
     @Test
-    void linkNamedConsulInAnotherFolderStartsAnAgent() throws IOException {
+    void symlinkNamedConsulStartsAnAgent() throws IOException {
         Path link = Files.createSymbolicLink(directory.resolve("consul"), Path.of(Executable.path()));
         try (TestAgent agent = TestAgent.start(link.toString(), directory, List.of("-dev"))) {
             assertThat(agent.get("/v1/agent/self").body()).contains("\"interop\"");
@@ -54,13 +54,13 @@ final class StartTest {
      * {@code ssh} can forward a locale that is not installed, in which case the JVM would decode file names as ASCII.
      */
     @Test
-    void readsNamesInUtf8UnderALanguageThatIsNotInstalled() throws IOException, InterruptedException {
+    void decodesUtf8UnderAMissingLocale() throws IOException, InterruptedException {
         String command = "LC_ALL=xx_XX.UTF-8 \"$0\" snapshot inspect \"$(printf 'n\\303\\266')\" || true";
         assertThat(run(directory, "sh", "-c", command, Executable.path())).contains("open n\u00f6: no such file");
     }
 
     @Test
-    void unpackedArchiveRunsByItself() throws IOException, InterruptedException {
+    void unpackedArchiveIsSelfContained() throws IOException, InterruptedException {
         Path archive;
         try (Stream<Path> files = Files.list(Executable.root().resolve("build/distribution/target"))) {
             archive = files.filter(file -> file.toString().endsWith(".tar.gz"))
@@ -85,7 +85,7 @@ final class StartTest {
         "debian, 13, apt update && apt install openjdk-25-jdk-headless maven",
         "ubuntu, 24.04, apt update && apt install openjdk-25-jdk-headless maven"
     })
-    void missingJdkIsNamedWithTheCommandThatInstallsAll(String system, String version, String command)
+    void missingJdkErrorShowsTheInstallCommand(String system, String version, String command)
             throws IOException, InterruptedException {
         Path release = directory.resolve("os-release");
         Files.writeString(release, "ID=" + system + "\nVERSION_ID=\"" + version + "\"\n");
@@ -113,7 +113,7 @@ final class StartTest {
         "-server, agent",
         "-dev, dev"
     })
-    void agentTakesTheCacheOfItsKind(String options, String kind) throws IOException, InterruptedException {
+    void agentUsesTheCacheForItsMode(String options, String kind) throws IOException, InterruptedException {
         Files.writeString(directory.resolve("client.hcl"), "# server = true\nports { server = 8300 }\n");
         Files.createDirectory(directory.resolve("servers"));
         Files.writeString(directory.resolve("servers/server.json"), "{\"data_dir\": \"/data\", \"server\": true}");
@@ -126,9 +126,9 @@ final class StartTest {
                 .contains("/cache/" + kind + ".aot ");
     }
 
-    private static String run(Path folder, String... command) throws IOException, InterruptedException {
+    private static String run(Path directory, String... command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command)
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

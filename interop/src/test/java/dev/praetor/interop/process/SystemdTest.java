@@ -68,7 +68,7 @@ final class SystemdTest {
     }
 
     @Test
-    void agentTellsOfStartReloadAndStop() throws IOException, InterruptedException {
+    void notifiesSystemdOfStartReloadAndStop() throws IOException, InterruptedException {
         try (TestAgent agent = TestAgent.launch(wrapper(), directory, List.of("-dev"))) {
             assertThat(next()).as(agent.log()).isEqualTo("READY=1");
             agent.awaitLeader();
@@ -82,7 +82,7 @@ final class SystemdTest {
     }
 
     @Test
-    void serverThatIsToJoinIsNotReadyBefore() throws IOException {
+    void serverIsNotReadyUntilItJoins() throws IOException {
         List<String> toJoin = List.of(
                 "-server",
                 "-bootstrap",

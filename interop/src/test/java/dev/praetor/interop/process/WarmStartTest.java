@@ -41,7 +41,7 @@ final class WarmStartTest {
     }
 
     @Test
-    void servesWherePrioritiesMayNotBeChanged() throws IOException {
+    void servesWithoutPermissionToChangePriorities() throws IOException {
         script("renice", "kill -s SYS $$");
         try (TestAgent server = serverUnder("env \"PATH=" + directory + ":$PATH\"")) {
             Awaitility.await()
@@ -53,7 +53,7 @@ final class WarmStartTest {
 
     /** The JVM loads every cached class at startup, including classes that a single server never uses. */
     @Test
-    void cacheHoldsWhatServersNeedForEachOther() throws IOException {
+    void cacheIncludesServerToServerClasses() throws IOException {
         Path classes = directory.resolve("classes");
         try (TestAgent _ = serverUnder("env PRAETOR_JAVA_OPTIONS=-Xlog:class+load:file=" + classes)) {
             assertThat(Files.readAllLines(classes))

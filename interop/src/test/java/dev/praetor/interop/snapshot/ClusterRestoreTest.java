@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class ClusterRestoreTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** The paths watched on each server, covering both leader reads and stale reads. */
     private static final List<String> WATCHED = List.of(
@@ -71,7 +71,7 @@ final class ClusterRestoreTest {
     @BeforeEach
     void describe() {
         String first = url(cluster.servers().getFirst());
-        eventually(() -> Archives.delete(first, "/v1/kv/?recurse").status() == 200);
+        eventually(() -> Snapshots.delete(first, "/v1/kv/?recurse").status() == 200);
         put("/v1/catalog/register", "{\"Node\": \"outside\", \"Address\": \"10.0.0.9\"}");
         put("/v1/session/create", "{\"Node\": \"outside\", \"NodeChecks\": []}");
         web(80);
@@ -79,9 +79,9 @@ final class ClusterRestoreTest {
     }
 
     @Test
-    void everyWatcherSeesARestoreThatAFollowerTook() {
+    void everyWatcherSeesARestoreSentToAFollower() {
         ServerProcess follower = follower();
-        byte[] archive = Archives.save(url(follower));
+        byte[] archive = Snapshots.save(url(follower));
         Map<String, String> then = bodies();
         try (Watchers watchers = Watchers.of(urls(), WATCHED)) {
             watchers.awaitBodies(then);
@@ -91,7 +91,7 @@ final class ClusterRestoreTest {
             web(81);
             watchers.awaitBodies(bodies());
             Map<String, Watcher.Seen> before = watchers.seen();
-            Archives.Answer restored = Archives.restore(url(follower), archive);
+            Snapshots.Answer restored = Snapshots.restore(url(follower), archive);
             assertThat(restored.status()).as(restored.text()).isEqualTo(200);
             watchers.awaitBodiesAbove(before, then);
             put("/v1/kv/dir/watched", "after the restore");
@@ -101,21 +101,21 @@ final class ClusterRestoreTest {
     }
 
     @Test
-    void aRestoreWhoseSenderBreaksOffChangesNothing() throws IOException {
+    void abortedRestoreChangesNothing() throws IOException {
         ServerProcess follower = follower();
         ServerProcess leader = leader();
         try (Watchers watchers = Watchers.of(urls(), WATCHED)) {
             watchers.awaitBodies(bodies());
             Map<String, Watcher.Seen> before = watchers.seen();
             String keys = get(leader, "/v1/kv/?recurse");
-            breakOff(follower, leader, Archives.ofKeys("broken", 20_000));
+            abort(follower, leader, Snapshots.ofKeys("broken", 20_000));
             for (ServerProcess server : cluster.servers()) {
                 assertThat(get(server, "/v1/kv/?recurse&stale"))
                         .as(server.name())
                         .isEqualTo(keys);
             }
             assertThat(watchers.seen()).isEqualTo(before);
-            Archives.Answer whole = Archives.restore(url(follower), Archives.ofKeys("dir", 10));
+            Snapshots.Answer whole = Snapshots.restore(url(follower), Snapshots.ofKeys("dir", 10));
             assertThat(whole.status()).as(whole.text()).isEqualTo(200);
             watchers.awaitBodiesAbove(before, bodies());
             assertThat(watchers.fallen()).isEmpty();
@@ -126,7 +126,7 @@ final class ClusterRestoreTest {
      * Sends half of a snapshot to a follower and disconnects. Returns once the leader has received and discarded the
      * partial upload.
      */
-    private static void breakOff(ServerProcess follower, ServerProcess leader, byte[] archive) throws IOException {
+    private static void abort(ServerProcess follower, ServerProcess leader, byte[] archive) throws IOException {
         InetSocketAddress http = (InetSocketAddress) follower.http();
         try (Socket socket = new Socket(http.getAddress(), http.getPort())) {
             String head = "PUT /v1/snapshot HTTP/1.1\r\nHost: x\r\nContent-Length: " + archive.length + "\r\n\r\n";
@@ -151,10 +151,10 @@ final class ClusterRestoreTest {
     }
 
     @Test
-    void aRestoreWhoseLeaderIsKilledTakesPlaceOnAllServersOrOnNone() throws IOException {
+    void restoreIsAtomicWhenTheLeaderIsKilled() throws IOException {
         ServerProcess leader = leader();
         ServerProcess follower = follower();
-        byte[] archive = Archives.ofKeys("restored", 20_000);
+        byte[] archive = Snapshots.ofKeys("restored", 20_000);
         List<String> survivors = cluster.servers().stream()
                 .filter(server -> server != leader)
                 .map(ClusterRestoreTest::url)
@@ -162,12 +162,12 @@ final class ClusterRestoreTest {
         try (Watchers watchers = Watchers.of(survivors, WATCHED)) {
             watchers.awaitBodies(bodies());
             CompletableFuture<Void> restore =
-                    CompletableFuture.runAsync(() -> Archives.restore(url(follower), archive));
+                    CompletableFuture.runAsync(() -> Snapshots.restore(url(follower), archive));
             eventually(() -> arriving(leader) > 0 || restore.isDone());
             leader.kill();
             eventually(restore::isDone);
             leader.start();
-            cluster.awaitWritable(PATIENCE);
+            cluster.awaitWritable(TIMEOUT);
             String keys = get(leader, "/v1/kv/?keys&consistent");
             assertThat(keys.split("\"restored/", -1).length - 1).isIn(0, 20_000);
             assertThat(keys.contains("\"restored/")).isNotEqualTo(keys.contains("\"dir/watched\""));
@@ -180,7 +180,7 @@ final class ClusterRestoreTest {
     }
 
     @Test
-    void aFollowerThatWasDownForLongComesBackByASnapshotOfTheLeader() throws IOException {
+    void laggingFollowerInstallsASnapshot() throws IOException {
         ServerProcess back = follower();
         List<String> others = cluster.servers().stream()
                 .filter(server -> server != back)
@@ -216,14 +216,14 @@ final class ClusterRestoreTest {
         IntStream.range(0, 150)
                 .parallel()
                 .forEach(number -> eventually(
-                        () -> Archives.put(url, "/v1/kv/bulk/" + number, "x").status() == 200));
+                        () -> Snapshots.put(url, "/v1/kv/bulk/" + number, "x").status() == 200));
     }
 
-    private static long raft(ServerProcess server, String figure) {
-        Map<String, ?> self = Archives.map(
-                Archives.json(Archives.get(url(server), "/v1/agent/self").body()));
-        Map<String, ?> raft = Archives.map(Archives.map(self.get("Stats")).get("raft"));
-        return Long.parseLong(String.valueOf(raft.get(figure)));
+    private static long raft(ServerProcess server, String metric) {
+        Map<String, ?> self = Snapshots.map(
+                Snapshots.json(Snapshots.get(url(server), "/v1/agent/self").body()));
+        Map<String, ?> raft = Snapshots.map(Snapshots.map(self.get("Stats")).get("raft"));
+        return Long.parseLong(String.valueOf(raft.get(metric)));
     }
 
     private static void web(int port) {
@@ -235,11 +235,11 @@ final class ClusterRestoreTest {
 
     /** Writes through the current leader, retrying while there is none. */
     private static void put(String path, String body) {
-        eventually(() -> Archives.put(url(leader()), path, body).status() == 200);
+        eventually(() -> Snapshots.put(url(leader()), path, body).status() == 200);
     }
 
     private static String get(ServerProcess server, String path) {
-        return Archives.get(url(server), path).text().strip();
+        return Snapshots.get(url(server), path).text().strip();
     }
 
     /** Returns the leader's response bodies, by path. */
@@ -272,7 +272,7 @@ final class ClusterRestoreTest {
 
     private static void eventually(Callable<Boolean> condition) {
         Awaitility.await()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .ignoreExceptions()
                 .until(condition);

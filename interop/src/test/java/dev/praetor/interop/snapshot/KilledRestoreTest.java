@@ -23,7 +23,7 @@ final class KilledRestoreTest {
     private Path directory;
 
     @Test
-    void theStateIsWholeAfterAKill() {
+    void stateIsIntactAfterAKill() {
         long seed = Long.getLong("praetor.seed", 1);
         SplittableRandom random = new SplittableRandom(seed);
         String present = "";
@@ -35,10 +35,10 @@ final class KilledRestoreTest {
                 assertThat(found).as("round %d, seed %d", round, seed).isIn(present, next);
                 taken += found.equals(next) ? 1 : 0;
                 present = found;
-                byte[] archive = Archives.ofKeys("round" + round, KEYS + round);
+                byte[] archive = Snapshots.ofKeys("round" + round, KEYS + round);
                 long pause = random.nextLong(40, 1_500);
                 CompletableFuture<Void> restore =
-                        CompletableFuture.runAsync(() -> Archives.restore(agent.url(), archive));
+                        CompletableFuture.runAsync(() -> Snapshots.restore(agent.url(), archive));
                 Awaitility.await()
                         .pollDelay(Duration.ofMillis(pause))
                         .atMost(Duration.ofSeconds(60))
@@ -56,13 +56,14 @@ final class KilledRestoreTest {
      */
     private static String found(TestAgent agent) {
         String folders = agent.get("/v1/kv/?keys&separator=/").body();
-        String folder = folders.replaceAll("[\\[\\]\"\\s/]", "");
-        if (folder.isEmpty()) {
+        String directory = folders.replaceAll("[\\[\\]\"\\s/]", "");
+        if (directory.isEmpty()) {
             return "";
         }
-        assertThat(folder).as("one folder").matches("round[0-9]+");
-        int round = Integer.parseInt(folder.substring("round".length()));
-        assertThat(agent.get("/v1/kv/" + folder + "/?keys").body().split(",")).hasSize(KEYS + round);
-        return folder;
+        assertThat(directory).as("one folder").matches("round[0-9]+");
+        int round = Integer.parseInt(directory.substring("round".length()));
+        assertThat(agent.get("/v1/kv/" + directory + "/?keys").body().split(","))
+                .hasSize(KEYS + round);
+        return directory;
     }
 }

@@ -49,11 +49,11 @@ final class ReleasedDataTest {
     }
 
     private Map<String, @Nullable Object> responses() throws IOException {
-        return Archives.map(Archives.json(Files.readAllBytes(directory.resolve("answers.json"))));
+        return Snapshots.map(Snapshots.json(Files.readAllBytes(directory.resolve("answers.json"))));
     }
 
     private static @Nullable Object read(TestAgent agent, String path) {
-        return Archives.json(Archives.get(agent.url(), path).body());
+        return Snapshots.json(Snapshots.get(agent.url(), path).body());
     }
 
     private List<String> flags(String role, Map<String, @Nullable Object> responses) {
@@ -63,7 +63,7 @@ final class ReleasedDataTest {
             flags.addAll(List.of("-server", "-bootstrap", "-hcl=server_rejoin_age_max = \"876000h\""));
         }
         if (role.equals("server") && responses.containsKey("acl")) {
-            Object token = Archives.map(Archives.map(responses.get("acl")).get("tokens"))
+            Object token = Snapshots.map(Snapshots.map(responses.get("acl")).get("tokens"))
                     .get("default");
             flags.add(
                     "-hcl=acl { enabled = true, default_policy = \"deny\", tokens { agent = \"%s\", default = \"%s\" } }"
@@ -73,8 +73,8 @@ final class ReleasedDataTest {
     }
 
     private void restoreSnapshot(TestAgent server) throws IOException {
-        Archives.Answer restored =
-                Archives.restore(server.url(), Files.readAllBytes(directory.resolve("archive.snap")));
+        Snapshots.Answer restored =
+                Snapshots.restore(server.url(), Files.readAllBytes(directory.resolve("archive.snap")));
         assertThat(restored.status()).as(restored.text()).isEqualTo(200);
     }
 
@@ -84,7 +84,7 @@ final class ReleasedDataTest {
         unpack(release);
         Map<String, @Nullable Object> responses = responses();
         try (TestAgent server = TestAgent.start(directory, flags("server", responses))) {
-            Archives.map(responses.get("reads")).forEach((path, response) -> {
+            Snapshots.map(responses.get("reads")).forEach((path, response) -> {
                 // The server has a new address and sends new coordinates.
                 if (!path.equals("/v1/catalog/nodes") && !path.equals("/v1/coordinate/nodes")) {
                     assertThat(read(server, path)).as(path).isEqualTo(response);
@@ -97,7 +97,7 @@ final class ReleasedDataTest {
                     .contains("before/big", "before/n/099")
                     .doesNotContain("after/");
             if (responses.containsKey("secrets")) {
-                Map<String, @Nullable Object> secrets = Archives.map(responses.get("secrets"));
+                Map<String, @Nullable Object> secrets = Snapshots.map(responses.get("secrets"));
                 assertThat(server.get("/v1/acl/token/self?token=" + secrets.get("before"))
                                 .statusCode())
                         .isEqualTo(200);
@@ -127,8 +127,8 @@ final class ReleasedDataTest {
                             starting instanceof UncheckedIOException || starting instanceof IllegalStateException)
                     .untilAsserted(
                             () -> assertThat(read(client, "/v1/agent/services")).isEqualTo(responses.get("services")));
-            assertThat(Archives.map(read(client, "/v1/agent/checks")).keySet())
-                    .isEqualTo(Archives.map(responses.get("checks")).keySet());
+            assertThat(Snapshots.map(read(client, "/v1/agent/checks")).keySet())
+                    .isEqualTo(Snapshots.map(responses.get("checks")).keySet());
         }
     }
 

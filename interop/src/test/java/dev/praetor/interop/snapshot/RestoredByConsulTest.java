@@ -27,17 +27,17 @@ final class RestoredByConsulTest {
     private Path directory;
 
     @Test
-    void consulFindsEverythingInAnArchiveOfPraetor() {
+    void consulRestoresAPraetorSnapshot() {
         RealConsul executable = RealConsul.needed();
         try (Consul consul = Consul.start(executable, directory);
                 TestAgent agent = TestAgent.dev(directory)) {
-            for (String release : consul.knownArchives()) {
-                byte[] original = Archives.recorded(release + ".snap");
+            for (String release : consul.knownSnapshots()) {
+                byte[] original = Snapshots.recorded(release + ".snap");
                 List<String> paths = List.copyOf(
-                        Archives.answers("full-1.21.4.expected.json").keySet());
-                Map<String, @Nullable Object> expected = consul.answersAfter(original, paths);
-                assertThat(Archives.restore(agent.url(), original).status()).isEqualTo(200);
-                Map<String, @Nullable Object> found = consul.answersAfter(Archives.save(agent.url()), paths);
+                        Snapshots.responses("full-1.21.4.expected.json").keySet());
+                Map<String, @Nullable Object> expected = consul.responsesAfter(original, paths);
+                assertThat(Snapshots.restore(agent.url(), original).status()).isEqualTo(200);
+                Map<String, @Nullable Object> found = consul.responsesAfter(Snapshots.save(agent.url()), paths);
                 for (String path : paths) {
                     assertThat(found.get(path)).as("%s %s", release, path).isEqualTo(expected.get(path));
                 }
@@ -56,7 +56,7 @@ final class RestoredByConsulTest {
         }
 
         /** Returns the recorded snapshots from releases no newer than this Consul. */
-        List<String> knownArchives() {
+        List<String> knownSnapshots() {
             if (minorRelease < 21) {
                 System.err.println("SKIPPED: the archive of 1.21.4, as CONSUL_BINARY is a Consul 1." + minorRelease);
                 return List.of("full-1.10.11");
@@ -65,45 +65,45 @@ final class RestoredByConsulTest {
         }
 
         /** Restores a snapshot and returns the responses once they have stabilized. */
-        Map<String, @Nullable Object> answersAfter(byte[] archive, List<String> paths) {
-            Archives.Answer restored = Archives.restore(agent.url(), archive);
+        Map<String, @Nullable Object> responsesAfter(byte[] archive, List<String> paths) {
+            Snapshots.Answer restored = Snapshots.restore(agent.url(), archive);
             assertThat(restored.status()).as(restored.text()).isEqualTo(200);
-            Map<String, @Nullable Object> last = answers(paths);
+            Map<String, @Nullable Object> last = responses(paths);
             for (int same = 0; same < 3; ) {
-                Map<String, @Nullable Object> now = answers(paths);
+                Map<String, @Nullable Object> now = responses(paths);
                 same = now.equals(last) ? same + 1 : 0;
                 last = now;
             }
             return last;
         }
 
-        private Map<String, @Nullable Object> answers(List<String> paths) {
-            Map<String, @Nullable Object> answers = new TreeMap<>();
+        private Map<String, @Nullable Object> responses(List<String> paths) {
+            Map<String, @Nullable Object> responses = new TreeMap<>();
             for (String path : paths) {
-                answers.put(path, answer(path));
+                responses.put(path, response(path));
             }
-            return answers;
+            return responses;
         }
 
         /**
          * Releases before 1.11 drop the connection for some proxies with custom configuration, even with their own
          * snapshots.
          */
-        private @Nullable Object answer(String path) {
-            Archives.Answer answer;
+        private @Nullable Object response(String path) {
+            Snapshots.Answer response;
             try {
-                answer = Archives.get(agent.url(), path);
+                response = Snapshots.get(agent.url(), path);
             } catch (UncheckedIOException hungUp) {
                 return "no answer";
             }
-            return answer.status() == 200
-                    ? withoutItself(Archives.settled(path, Archives.json(answer.body())))
-                    : answer.status() + answer.text();
+            return response.status() == 200
+                    ? withoutItself(Snapshots.settled(path, Snapshots.json(response.body())))
+                    : response.status() + response.text();
         }
 
         /** Removes Consul's own node, which it re-registers in several steps and at new indexes after a restore. */
         private static @Nullable Object withoutItself(@Nullable Object value) {
-            if (value instanceof Map<?, ?> answer && answer.get("Usage") instanceof Map<?, ?> datacenters) {
+            if (value instanceof Map<?, ?> response && response.get("Usage") instanceof Map<?, ?> datacenters) {
                 datacenters.values().forEach(counts -> ((Map<?, ?>) counts).remove("Nodes"));
             }
             if (!(value instanceof List<?> list)) {

@@ -49,7 +49,7 @@ final class Watcher implements AutoCloseable {
         boolean going = true;
         while (going) {
             try {
-                going = look() || !closed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS);
+                going = check() || !closed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS);
             } catch (InterruptedException closing) {
                 going = false;
             }
@@ -57,7 +57,7 @@ final class Watcher implements AutoCloseable {
     }
 
     /** Runs one blocking query and returns whether it received a valid response. */
-    private boolean look() throws InterruptedException {
+    private boolean check() throws InterruptedException {
         Seen last = seen;
         String separator = url.contains("?") ? "&" : "?";
         HttpRequest request = HttpRequest.newBuilder(URI.create(url + separator + "wait=30s&index=" + last.index()))

@@ -11,7 +11,7 @@ import org.awaitility.Awaitility;
 /** Watches the same paths on several servers. Owned by the test thread. */
 final class Watchers implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final List<Watcher> all = new ArrayList<>();
 
@@ -52,7 +52,7 @@ final class Watchers implements AutoCloseable {
 
     private void await(String what, Predicate<Watcher> condition) {
         Awaitility.await(what)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .untilAsserted(() -> {
                     List<String> late = all.stream()

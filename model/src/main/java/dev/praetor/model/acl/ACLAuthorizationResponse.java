@@ -1,5 +1,6 @@
 package dev.praetor.model.acl;
 
+import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 

@@ -88,7 +88,7 @@ public enum EntryKind {
     public static EntryKind of(ConfigEntry entry) {
         EntryKind kind = of(entry.kind());
         if (kind == null) {
-            throw new IllegalArgumentException("no kind " + entry.kind());
+            throw new IllegalArgumentException("unknown config entry kind " + entry.kind());
         }
         return kind;
     }

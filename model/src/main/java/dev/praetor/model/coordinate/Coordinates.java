@@ -10,11 +10,10 @@ public final class Coordinates {
 
     private static final int DIMENSIONS = 8;
     private static final double FIRST_ERROR = 1.5;
-    private static final double SMALLEST_HEIGHT = 10e-6;
+    private static final double MIN_HEIGHT = 10e-6;
     private static final double NANOS = 1e9;
 
-    private static final Coord ORIGIN =
-            new Coord(Collections.nCopies(DIMENSIONS, 0.0), FIRST_ERROR, 0, SMALLEST_HEIGHT);
+    private static final Coord ORIGIN = new Coord(Collections.nCopies(DIMENSIONS, 0.0), FIRST_ERROR, 0, MIN_HEIGHT);
 
     private Coordinates() {}
 

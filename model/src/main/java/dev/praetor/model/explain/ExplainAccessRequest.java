@@ -1,6 +1,6 @@
 package dev.praetor.model.explain;
 
-import dev.praetor.model.acl.ACLAuthorizationRequest;
+import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
 import dev.praetor.model.request.AddressedRead;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.GoStruct;

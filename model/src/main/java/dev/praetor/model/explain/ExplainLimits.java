@@ -1,13 +1,13 @@
 package dev.praetor.model.explain;
 
-import dev.praetor.model.acl.ACLAuthorizationRequest;
+import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Limits on a request to explain access. An explanation takes many times the memory of the name it is about. */
 public final class ExplainLimits {
 
-    private static final int MAX_QUESTIONS = 64;
+    private static final int MAX_REQUESTS = 64;
     private static final int MAX_SEGMENT_BYTES = 16 * 1024;
 
     private ExplainLimits() {}
@@ -17,13 +17,13 @@ public final class ExplainLimits {
      *
      * @throws IllegalArgumentException naming the limit that is exceeded
      */
-    public static void check(List<ACLAuthorizationRequest> questions) {
-        if (questions.size() > MAX_QUESTIONS) {
+    public static void check(List<ACLAuthorizationRequest> requests) {
+        if (requests.size() > MAX_REQUESTS) {
             throw new IllegalArgumentException(
-                    "Refusing to explain more than " + MAX_QUESTIONS + " permissions at once");
+                    "Refusing to explain more than " + MAX_REQUESTS + " permissions at once");
         }
-        for (int index = 0; index < questions.size(); index++) {
-            String segment = questions.get(index).segment();
+        for (int index = 0; index < requests.size(); index++) {
+            String segment = requests.get(index).segment();
             if (segment.length() > MAX_SEGMENT_BYTES
                     || segment.getBytes(StandardCharsets.UTF_8).length > MAX_SEGMENT_BYTES) {
                 throw new IllegalArgumentException(

@@ -9,7 +9,7 @@ final class BoolShape extends Scalar<Boolean> {
 
     @Override
     Predicate<@Nullable Boolean> equalTo(String text) {
-        boolean wanted = GoNumbers.parseBool(text);
-        return value -> (value != null && value) == wanted;
+        boolean expected = GoNumbers.parseBool(text);
+        return value -> (value != null && value) == expected;
     }
 }

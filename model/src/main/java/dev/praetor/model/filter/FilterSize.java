@@ -47,16 +47,16 @@ public final class FilterSize {
     }
 
     private static long repetitions(String text, int from) {
-        long most = 1;
+        long max = 1;
         long number = 0;
-        for (int at = from; at < text.length() && most < MAX_ADDED_STATES; at++) {
+        for (int at = from; at < text.length() && max < MAX_ADDED_STATES; at++) {
             char character = text.charAt(at);
             if (character != ',' && (character < '0' || character > '9')) {
                 break;
             }
             number = character == ',' ? 0 : number * 10 + character - '0';
-            most = Math.max(most, number);
+            max = Math.max(max, number);
         }
-        return most;
+        return max;
     }
 }

@@ -60,7 +60,7 @@ final class Input {
         return next(at < text.length() && isDigit(text.charAt(at)), "[0-9]");
     }
 
-    boolean digitButZero() {
+    boolean nonZeroDigit() {
         return next(at < text.length() && isDigit(text.charAt(at)) && text.charAt(at) != '0', "[1-9]");
     }
 
@@ -88,11 +88,11 @@ final class Input {
         return found >= 0;
     }
 
-    private boolean next(boolean matches, String wanted) {
+    private boolean next(boolean matches, String expected) {
         if (matches) {
             at++;
         } else {
-            expected(wanted);
+            expected(expected);
         }
         return matches;
     }

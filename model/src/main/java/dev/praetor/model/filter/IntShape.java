@@ -15,7 +15,7 @@ final class IntShape<V extends Number> extends Scalar<V> {
 
     @Override
     Predicate<@Nullable V> equalTo(String text) {
-        long wanted = GoNumbers.parseIntOfAnyBase(text, Long.SIZE);
-        return value -> (value == null ? zero : value).longValue() == wanted;
+        long expected = GoNumbers.parseIntOfAnyBase(text, Long.SIZE);
+        return value -> (value == null ? zero : value).longValue() == expected;
     }
 }

@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
  * <p>Error messages and positions match Consul's parser, which tries alternatives in order and reports the farthest
  * failure, so the methods use the same order. That parser's running time doubles with every parenthesis; this one reads
  * each part a bounded number of times. Chains of {@code and}, {@code or} and {@code not} are loops. Only parentheses
- * recurse, up to {@link #MOST_NESTED}. {@link #LONGEST} bounds the size of the result.
+ * recurse, up to {@link #MAX_NESTED}. {@link #MAX_LENGTH} bounds the size of the result.
  */
 final class Parser {
 
     /** How deep parentheses may nest. */
-    static final int MOST_NESTED = 256;
+    static final int MAX_NESTED = 256;
 
     /** How long an expression may be, in characters. */
-    static final int LONGEST = 1 << 16;
+    static final int MAX_LENGTH = 1 << 16;
 
     private static final String GROUPING = "grouping";
     private static final String INDEX = "index";
@@ -41,8 +41,8 @@ final class Parser {
      * @throws FilterException on a syntax error
      */
     static Expression parse(String text) {
-        if (text.length() > LONGEST) {
-            throw FilterException.syntax("expression of " + text.length() + " characters, at most " + LONGEST);
+        if (text.length() > MAX_LENGTH) {
+            throw FilterException.syntax("expression of " + text.length() + " characters, at most " + MAX_LENGTH);
         }
         Input input = new Input(text);
         Expression expression = new Parser(input).whole();
@@ -140,8 +140,8 @@ final class Parser {
     }
 
     private @Nullable Expression nested() {
-        if (nested == MOST_NESTED) {
-            input.error(input.at(), GROUPING, "More than " + MOST_NESTED + " nested parentheses");
+        if (nested == MAX_NESTED) {
+            input.error(input.at(), GROUPING, "More than " + MAX_NESTED + " nested parentheses");
             throw input.failure();
         }
         nested++;
@@ -343,7 +343,7 @@ final class Parser {
         if (input.literal("0")) {
             return true;
         }
-        if (!input.digitButZero()) {
+        if (!input.nonZeroDigit()) {
             return false;
         }
         while (input.digit()) {

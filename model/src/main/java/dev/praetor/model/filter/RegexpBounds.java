@@ -296,20 +296,20 @@ final class RegexpBounds {
             atom(at + 1);
             return;
         }
-        long most = number(bounds[0]);
+        long max = number(bounds[0]);
         if (bounds.length == 2 && isNumber(bounds[1])) {
-            most = Math.max(most, number(bounds[1]));
+            max = Math.max(max, number(bounds[1]));
         } else if (bounds.length == 2 && !bounds[1].isEmpty()) {
             atom(at + 1);
             return;
         }
-        lastAtom *= Math.max(1, most);
+        lastAtom *= Math.max(1, max);
         if (lastAtom > MAX_REPEAT) {
             throw new GoParseException(
                     "error parsing regexp: invalid repeat count: `" + text.substring(at, end + 1) + "`");
         }
         inGroup = Math.max(inGroup, lastAtom);
-        add(lastStates * Math.max(0, most - 1));
+        add(lastStates * Math.max(0, max - 1));
         at = end + 1;
     }
 

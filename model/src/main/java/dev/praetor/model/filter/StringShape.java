@@ -17,12 +17,12 @@ final class StringShape extends Scalar<String> {
         if (at < match.selector().size()) {
             throw match.invalidSelector(at);
         }
-        String wanted = match.value();
+        String expected = match.value();
         return switch (match.operator()) {
-            case EQUAL -> equalTo(wanted);
-            case NOT_EQUAL -> equalTo(wanted).negate();
-            case IN -> value -> orEmpty(value).contains(wanted);
-            case NOT_IN -> value -> !orEmpty(value).contains(wanted);
+            case EQUAL -> equalTo(expected);
+            case NOT_EQUAL -> equalTo(expected).negate();
+            case IN -> value -> orEmpty(value).contains(expected);
+            case NOT_IN -> value -> !orEmpty(value).contains(expected);
             case MATCHES -> found(match);
             case NOT_MATCHES -> found(match).negate();
             case IS_EMPTY, IS_NOT_EMPTY -> throw match.invalidOperator();
@@ -30,8 +30,8 @@ final class StringShape extends Scalar<String> {
     }
 
     private static Predicate<@Nullable String> found(Expression.Match match) {
-        GoRegexp wanted = compile(match);
-        return value -> wanted.isFoundIn(orEmpty(value));
+        GoRegexp expected = compile(match);
+        return value -> expected.isFoundIn(orEmpty(value));
     }
 
     private static GoRegexp compile(Expression.Match match) {

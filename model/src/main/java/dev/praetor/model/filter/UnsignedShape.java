@@ -17,7 +17,7 @@ final class UnsignedShape<V extends Number> extends Scalar<V> {
 
     @Override
     Predicate<@Nullable V> equalTo(String text) {
-        long wanted = GoNumbers.parseUintOfAnyBase(text, bits);
-        return value -> (value == null ? zero : value).longValue() == wanted;
+        long expected = GoNumbers.parseUintOfAnyBase(text, bits);
+        return value -> (value == null ? zero : value).longValue() == expected;
     }
 }

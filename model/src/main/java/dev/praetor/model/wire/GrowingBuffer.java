@@ -75,7 +75,7 @@ abstract sealed class GrowingBuffer permits ValueWriter, JsonIndent {
     /** Returns the written bytes and releases the buffer for reuse. This object must not be used afterwards. */
     final byte[] finish() {
         byte[] written = toByteArray();
-        SpareBuffer.give(buffer);
+        SpareBuffer.recycle(buffer);
         return written;
     }
 }

@@ -7,7 +7,7 @@ import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.go.GoUtf8;
 import dev.praetor.base.text.Excerpt;
-import dev.praetor.base.text.SavedText;
+import dev.praetor.base.text.TextDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +43,7 @@ final class JsonTextReader implements JsonReader {
     private final DecodeBudget budget;
     private int at;
     private @Nullable String error;
-    private final boolean refuseUnknown;
+    private final boolean rejectUnknown;
     private boolean strict;
     private int depth;
     private final List<Frame> frames = new ArrayList<>();
@@ -67,8 +67,8 @@ final class JsonTextReader implements JsonReader {
         this.budget = budget;
         this.input = input;
         this.endOfValue = endOfValue;
-        this.refuseUnknown = mode == JsonMode.STRICT;
-        this.strict = refuseUnknown;
+        this.rejectUnknown = mode == JsonMode.STRICT;
+        this.strict = rejectUnknown;
     }
 
     /**
@@ -86,7 +86,7 @@ final class JsonTextReader implements JsonReader {
      * @throws JsonException with Go's message if the value is missing or invalid
      */
     static <T> T decode(byte[] sent, Codec<T> codec, JsonMode mode, T onto, DecodeBudget budget) {
-        byte[] input = SavedText.withoutMark(sent);
+        byte[] input = TextDecoder.withoutMark(sent);
         int end = JsonScanner.endOfValue(input, 0);
         JsonTextReader in = new JsonTextReader(input, end, mode, budget);
         T value = in.value(onto, codec);
@@ -136,7 +136,7 @@ final class JsonTextReader implements JsonReader {
         open();
         frames.add(new Frame(fields, strict));
         if (fields.ownDecoder()) {
-            strict = refuseUnknown && !fields.lenient();
+            strict = rejectUnknown && !fields.lenient();
         } else if (fields.lenient()) {
             strict = false;
         }
@@ -268,7 +268,7 @@ final class JsonTextReader implements JsonReader {
         return integer(current, goType, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
-    private long integer(long current, String goType, long least, long most) {
+    private long integer(long current, String goType, long min, long max) {
         if (!isNumber(peek())) {
             wrongTypeUnlessNull(goType);
             return current;
@@ -276,7 +276,7 @@ final class JsonTextReader implements JsonReader {
         String number = literal();
         try {
             long value = Long.parseLong(number);
-            if (value >= least && value <= most) {
+            if (value >= min && value <= max) {
                 return value;
             }
         } catch (NumberFormatException notAnInteger) {

@@ -350,7 +350,7 @@ public final class JsonWriter extends ValueWriter {
                 }
                 endObject();
             }
-            default -> throw new IllegalArgumentException("no JSON form for a " + value.getClass());
+            default -> throw new IllegalArgumentException("no JSON encoding for a " + value.getClass());
         }
     }
 

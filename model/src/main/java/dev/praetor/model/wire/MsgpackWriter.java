@@ -49,7 +49,7 @@ public final class MsgpackWriter extends ValueWriter {
         MsgpackWriter out = new MsgpackWriter(SpareBuffer.take());
         out.countsOnly = true;
         out.value(value, codec);
-        SpareBuffer.give(out.buffer);
+        SpareBuffer.recycle(out.buffer);
         return out.discarded + out.length;
     }
 
@@ -289,7 +289,7 @@ public final class MsgpackWriter extends ValueWriter {
                     any(entry.getValue());
                 }
             }
-            default -> throw new IllegalArgumentException("no msgpack form for a " + value.getClass());
+            default -> throw new IllegalArgumentException("no msgpack encoding for a " + value.getClass());
         }
     }
 

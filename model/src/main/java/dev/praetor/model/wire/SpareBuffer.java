@@ -4,12 +4,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Caches one encoding buffer per thread, to avoid the garbage of regrowing it. The caller owns a buffer until it gives
- * it back, so nested encodings get their own. Buffers above {@link #LARGEST} are not kept.
+ * it back, so nested encodings get their own. Buffers above {@link #MAX_BYTES} are not kept.
  */
 final class SpareBuffer {
 
     /** In bytes. */
-    static final int LARGEST = 256 * 1024;
+    static final int MAX_BYTES = 256 * 1024;
 
     private static final int FIRST = 1024;
 
@@ -26,8 +26,8 @@ final class SpareBuffer {
         return spare;
     }
 
-    static void give(byte[] buffer) {
-        if (buffer.length <= LARGEST) {
+    static void recycle(byte[] buffer) {
+        if (buffer.length <= MAX_BYTES) {
             SPARE.set(buffer);
         }
     }

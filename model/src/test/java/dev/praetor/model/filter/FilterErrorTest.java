@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Invalid filters get the messages that Consul 1.21.4 returned for the same expressions (semantics.md 15.4). */
 class FilterErrorTest {
 
-    static Stream<Arguments> refused() throws IOException {
+    static Stream<Arguments> rejected() throws IOException {
         try (InputStream table = FilterErrorTest.class.getResourceAsStream("refused.tsv")) {
             return new String(table.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
@@ -43,20 +43,20 @@ class FilterErrorTest {
 
     @Test
     void distinguishesSyntaxErrorsFromSemanticErrors() {
-        assertThat(refusal("@").isSyntax()).isTrue();
-        assertThat(refusal("Nope == 1").isSyntax()).isFalse();
-        assertThat(refusal("Port == x").isSyntax()).isFalse();
-        assertThat(refusal("ID matches `[`").isSyntax()).isFalse();
+        assertThat(rejection("@").isSyntax()).isTrue();
+        assertThat(rejection("Nope == 1").isSyntax()).isFalse();
+        assertThat(rejection("Port == x").isSyntax()).isFalse();
+        assertThat(rejection("ID matches `[`").isSyntax()).isFalse();
     }
 
     @Test
     void rejectsDeeplyNestedParentheses() {
-        int most = Parser.MOST_NESTED;
-        assertThat(Filter.compile(nested(most), NodeServiceSelectors.ALL).isEmpty())
+        int max = Parser.MAX_NESTED;
+        assertThat(Filter.compile(nested(max), NodeServiceSelectors.ALL).isEmpty())
                 .isFalse();
-        assertThat(refusal(nested(most + 1)))
+        assertThat(rejection(nested(max + 1)))
                 .hasMessage("1:258 (257): rule \"grouping\": More than 256 nested parentheses");
-        assertThat(refusal("(".repeat(60_000))).hasMessageContaining("nested parentheses");
+        assertThat(rejection("(".repeat(60_000))).hasMessageContaining("nested parentheses");
     }
 
     /** Repetitions may add at most 4,000 states, because each one costs memory and time on every row. */
@@ -67,14 +67,14 @@ class FilterErrorTest {
                 .isFalse();
         for (String pattern :
                 List.of("x{1000}".repeat(5), "(abcd){999}{1}(abcd){999}", "\\pL".repeat(100), "[\\pL\\d]{80}")) {
-            assertThat(refusal("ID matches `" + pattern + "`"))
+            assertThat(rejection("ID matches `" + pattern + "`"))
                     .hasMessageContaining("error parsing regexp: expression too large: `" + pattern + "`");
         }
     }
 
     @Test
     void rejectsOverlongPatterns() {
-        assertThat(refusal("ID matches `" + "a".repeat(32_769) + "`"))
+        assertThat(rejection("ID matches `" + "a".repeat(32_769) + "`"))
                 .hasMessageContaining("expression too long: 32769 characters, at most 32768");
     }
 
@@ -89,14 +89,14 @@ class FilterErrorTest {
 
     @Test
     void rejectsOverlongExpressions() {
-        assertThat(refusal("(".repeat(70_000))).hasMessage("expression of 70000 characters, at most 65536");
+        assertThat(rejection("(".repeat(70_000))).hasMessage("expression of 70000 characters, at most 65536");
     }
 
     private static String nested(int depth) {
         return "(".repeat(depth) + "ID == a" + ")".repeat(depth);
     }
 
-    private static FilterException refusal(String expression) {
+    private static FilterException rejection(String expression) {
         try {
             Filter.compile(expression, NodeServiceSelectors.ALL);
         } catch (FilterException refused) {

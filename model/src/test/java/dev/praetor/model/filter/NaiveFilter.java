@@ -60,49 +60,49 @@ record NaiveFilter(String text, Predicate<NodeService> holds) {
     }
 
     private static NaiveFilter text(Random random, String name, Function<NodeService, String> value) {
-        String wanted = word(random);
+        String expected = word(random);
         String pattern = PATTERNS.get(random.nextInt(PATTERNS.size()));
         return switch (random.nextInt(6)) {
             case 0 ->
                 new NaiveFilter(
-                        name + "==" + quoted(wanted), s -> value.apply(s).equals(wanted));
+                        name + "==" + quoted(expected), s -> value.apply(s).equals(expected));
             case 1 ->
                 new NaiveFilter(
-                        name + " != " + quoted(wanted), s -> !value.apply(s).equals(wanted));
+                        name + " != " + quoted(expected), s -> !value.apply(s).equals(expected));
             case 2 ->
                 new NaiveFilter(
-                        quoted(wanted) + " in " + name, s -> value.apply(s).contains(wanted));
+                        quoted(expected) + " in " + name, s -> value.apply(s).contains(expected));
             case 3 ->
                 new NaiveFilter(
-                        name + " not contains " + quoted(wanted),
-                        s -> !value.apply(s).contains(wanted));
+                        name + " not contains " + quoted(expected),
+                        s -> !value.apply(s).contains(expected));
             case 4 -> new NaiveFilter(name + " matches `" + pattern + "`", s -> found(pattern, value.apply(s)));
             default -> new NaiveFilter(name + " not matches `" + pattern + "`", s -> !found(pattern, value.apply(s)));
         };
     }
 
     private static NaiveFilter number(Random random, String name, Function<NodeService, Integer> value) {
-        int wanted = random.nextInt(4);
+        int expected = random.nextInt(4);
         return random.nextBoolean()
-                ? new NaiveFilter(name + " == " + wanted, s -> value.apply(s) == wanted)
-                : new NaiveFilter(name + " != \"0x" + wanted + "\"", s -> value.apply(s) != wanted);
+                ? new NaiveFilter(name + " == " + expected, s -> value.apply(s) == expected)
+                : new NaiveFilter(name + " != \"0x" + expected + "\"", s -> value.apply(s) != expected);
     }
 
     private static NaiveFilter list(Random random) {
-        String wanted = word(random);
+        String expected = word(random);
         return switch (random.nextInt(4)) {
-            case 0 -> new NaiveFilter("Tags contains " + quoted(wanted), s -> tags(s).contains(wanted));
-            case 1 -> new NaiveFilter(quoted(wanted) + " not in Tags", s -> !tags(s).contains(wanted));
+            case 0 -> new NaiveFilter("Tags contains " + quoted(expected), s -> tags(s).contains(expected));
+            case 1 -> new NaiveFilter(quoted(expected) + " not in Tags", s -> !tags(s).contains(expected));
             case 2 -> new NaiveFilter("Tags is empty", s -> tags(s).isEmpty());
             default -> new NaiveFilter("Tags is not empty", s -> !tags(s).isEmpty());
         };
     }
 
     private static NaiveFilter map(Random random) {
-        String wanted = word(random);
+        String expected = word(random);
         return switch (random.nextInt(4)) {
-            case 0 -> new NaiveFilter("Meta contains " + quoted(wanted), s -> meta(s).containsKey(wanted));
-            case 1 -> new NaiveFilter(quoted(wanted) + " not in Meta", s -> !meta(s).containsKey(wanted));
+            case 0 -> new NaiveFilter("Meta contains " + quoted(expected), s -> meta(s).containsKey(expected));
+            case 1 -> new NaiveFilter(quoted(expected) + " not in Meta", s -> !meta(s).containsKey(expected));
             case 2 -> new NaiveFilter("Meta is empty", s -> meta(s).isEmpty());
             default -> new NaiveFilter("Meta is not empty", s -> !meta(s).isEmpty());
         };
@@ -111,15 +111,15 @@ record NaiveFilter(String text, Predicate<NodeService> holds) {
     /** A key that is missing: reference/semantics.md 15.6. */
     private static NaiveFilter key(Random random) {
         String key = word(random);
-        String wanted = word(random);
+        String expected = word(random);
         String name = "Meta[ " + quoted(key) + " ]";
         return switch (random.nextInt(6)) {
-            case 0 -> new NaiveFilter(name + "== " + quoted(wanted), s -> wanted.equals(meta(s).get(key)));
-            case 1 -> new NaiveFilter(name + " !=" + quoted(wanted), s -> !wanted.equals(meta(s).get(key)));
+            case 0 -> new NaiveFilter(name + "== " + quoted(expected), s -> expected.equals(meta(s).get(key)));
+            case 1 -> new NaiveFilter(name + " !=" + quoted(expected), s -> !expected.equals(meta(s).get(key)));
             case 2 ->
                 new NaiveFilter(
-                        quoted(wanted) + " in " + name,
-                        s -> meta(s).containsKey(key) && meta(s).get(key).contains(wanted));
+                        quoted(expected) + " in " + name,
+                        s -> meta(s).containsKey(key) && meta(s).get(key).contains(expected));
             case 3 ->
                 new NaiveFilter(
                         name + " matches `^a`", s -> !meta(s).containsKey(key) || found("^a", meta(s).get(key)));
@@ -136,18 +136,18 @@ record NaiveFilter(String text, Predicate<NodeService> holds) {
     }
 
     private static NaiveFilter upstream(Random random) {
-        String wanted = word(random);
+        String expected = word(random);
         return switch (random.nextInt(3)) {
             case 0 ->
                 new NaiveFilter(
-                        "Proxy.Upstreams.DestinationName == " + quoted(wanted),
+                        "Proxy.Upstreams.DestinationName == " + quoted(expected),
                         s -> upstreams(s).stream()
-                                .anyMatch(each -> each.destinationName().equals(wanted)));
+                                .anyMatch(each -> each.destinationName().equals(expected)));
             case 1 ->
                 new NaiveFilter(
-                        "Proxy.Upstreams.DestinationName != " + quoted(wanted),
+                        "Proxy.Upstreams.DestinationName != " + quoted(expected),
                         s -> upstreams(s).stream()
-                                .anyMatch(each -> !each.destinationName().equals(wanted)));
+                                .anyMatch(each -> !each.destinationName().equals(expected)));
             default ->
                 new NaiveFilter("Proxy.Upstreams is empty", s -> upstreams(s).isEmpty());
         };

@@ -29,8 +29,8 @@ class AutopilotConfigTest {
         {"MinQuorum":"y","LastContactThreshold":"x"} | time: invalid duration "x"
         {"LastContactThreshold":"x","MinQuorum":"y"} | time: invalid duration "x"
         """)
-    void rejectsWithConsulsMessages(String text, String refusal) {
-        assertThatThrownBy(() -> decode(text)).isInstanceOf(JsonException.class).hasMessageEndingWith(refusal);
+    void rejectsWithConsulsMessages(String text, String rejection) {
+        assertThatThrownBy(() -> decode(text)).isInstanceOf(JsonException.class).hasMessageEndingWith(rejection);
     }
 
     @Test

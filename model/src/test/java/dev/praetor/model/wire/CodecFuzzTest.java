@@ -3,9 +3,9 @@ package dev.praetor.model.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.model.catalog.IndexedCheckServiceNodesCodec;
-import dev.praetor.model.request.RegisterRequest;
-import dev.praetor.model.request.RegisterRequestCodec;
-import dev.praetor.model.request.TxnRequestCodec;
+import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.catalog.RegisterRequestCodec;
+import dev.praetor.model.txn.TxnRequestCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.praetor.model.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.model.request.RegisterRequest;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Constructor;

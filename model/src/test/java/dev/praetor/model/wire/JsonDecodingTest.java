@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.catalog.RegisterRequestCodec;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.DeregisterRequestCodec;
-import dev.praetor.model.request.RegisterRequest;
-import dev.praetor.model.request.RegisterRequestCodec;
 import dev.praetor.model.session.Session;
 import dev.praetor.model.session.SessionBuilder;
 import dev.praetor.model.session.SessionCodec;

@@ -3,12 +3,12 @@ package dev.praetor.rpc.call;
 /**
  * Limits on inbound calls.
  *
- * @param largestRequest the maximum size of a request in bytes, including its header
+ * @param maxRequestBytes the maximum size of a request in bytes, including its header
  * @param incoming the budget for all partially received requests
  * @param outgoing the budget for all responses that callers have not read yet; a response that exceeds it is replaced
  *     by an error
  */
-public record CallLimits(int largestRequest, MemoryBudget incoming, MemoryBudget outgoing) {
+public record CallLimits(int maxRequestBytes, MemoryBudget incoming, MemoryBudget outgoing) {
 
     /**
      * Allows 64 MiB per request. {@code limits.kv_max_value_size} and {@code limits.txn_max_req_len} keep values and

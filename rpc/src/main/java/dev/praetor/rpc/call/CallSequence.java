@@ -65,7 +65,7 @@ final class CallSequence {
         this.loop = loop;
         this.observer = observer;
         this.budget = limits.incoming();
-        this.reader = new MessageReader(limits.largestRequest(), budget);
+        this.reader = new MessageReader(limits.maxRequestBytes(), budget);
     }
 
     /** Handles inbound bytes. */
@@ -124,7 +124,7 @@ final class CallSequence {
         if (closed) {
             return;
         }
-        budget.give(used - from);
+        budget.release(used - from);
         waiting.readerIndex(used);
         if (!waiting.isReadable()) {
             kept = null;
@@ -190,7 +190,7 @@ final class CallSequence {
         }
         observer.called();
         if (header.serviceMethod().indexOf('.') < 0) {
-            refuse(header, "rpc: service/method request ill-formed: " + header.serviceMethod());
+            reject(header, "rpc: service/method request ill-formed: " + header.serviceMethod());
             return;
         }
         execute(header, body);
@@ -207,23 +207,23 @@ final class CallSequence {
         executing = reply;
         reply.whenDone(outcome -> {
             if (loop.inEventLoop()) {
-                answer(mine, header, outcome);
+                response(mine, header, outcome);
             } else {
-                answerLater(mine, header, outcome);
+                respondLater(mine, header, outcome);
             }
         });
     }
 
     /** Never throws, because it runs on the thread that completed the reply. */
-    private void answerLater(int call, RequestHeader header, Outcome<byte[]> outcome) {
+    private void respondLater(int call, RequestHeader header, Outcome<byte[]> outcome) {
         try {
-            loop.execute(() -> answer(call, header, outcome));
+            loop.execute(() -> response(call, header, outcome));
         } catch (RejectedExecutionException ended) {
             // The event loop has shut down, so the connection is closed.
         }
     }
 
-    private void answer(int call, RequestHeader header, Outcome<byte[]> outcome) {
+    private void response(int call, RequestHeader header, Outcome<byte[]> outcome) {
         if (closed || call != number || executing == null) {
             return;
         }
@@ -244,7 +244,7 @@ final class CallSequence {
     private void fail(RequestHeader header, Throwable cause) {
         String text = Excerpt.of(cause.getMessage() == null ? cause.toString() : cause.getMessage(), MAX_ERROR);
         if (cause instanceof RefusedCallException || cause instanceof MsgpackException) {
-            refuse(header, text);
+            reject(header, text);
             return;
         }
         error(header, text);
@@ -256,7 +256,7 @@ final class CallSequence {
         }
     }
 
-    private void refuse(RequestHeader header, String text) {
+    private void reject(RequestHeader header, String text) {
         error(header, text);
         broken(text);
     }
@@ -281,7 +281,7 @@ final class CallSequence {
         ByteBuf waiting = kept;
         kept = null;
         if (waiting != null) {
-            budget.give(waiting.readableBytes());
+            budget.release(waiting.readableBytes());
         }
         Reply<byte[]> reply = executing;
         executing = null;

@@ -29,7 +29,7 @@ public final class MemoryBudget {
     }
 
     /** Releases reserved bytes. */
-    public void give(long bytes) {
+    public void release(long bytes) {
         taken.addAndGet(-bytes);
     }
 

@@ -146,7 +146,7 @@ public final class MessageReader {
 
     /** Releases the buffer. */
     public void release() {
-        budget.give(held.length);
+        budget.release(held.length);
         held = NOTHING;
         size = 0;
     }

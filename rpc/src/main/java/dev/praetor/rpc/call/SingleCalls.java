@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Serves the calls on a connection that is not multiplexed (first bytes 0 and 7). Reading pauses when a client
  * pipelines too much data. A client that stops reading responses, or stalls within a request, is disconnected after
- * {@link #PATIENCE_SECONDS}. Confined to the connection's event loop.
+ * {@link #TIMEOUT_SECONDS}. Confined to the connection's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 public final class SingleCalls extends ChannelInboundHandlerAdapter implements CallSink {
 
-    static final int PATIENCE_SECONDS = 30;
+    static final int TIMEOUT_SECONDS = 30;
 
     private static final int CHUNK = 64 * 1024;
 
@@ -92,7 +92,7 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
             progressed = true;
         }
         if (queue.isEmpty()) {
-            outgoing.give(reserved);
+            outgoing.release(reserved);
             reserved = 0;
         }
         if (!reading) {
@@ -143,7 +143,7 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
     private void watch() {
         if (stallCheck == null && isAwaiting()) {
             progressed = false;
-            stallCheck = channel.eventLoop().schedule(this::checkStalled, PATIENCE_SECONDS, TimeUnit.SECONDS);
+            stallCheck = channel.eventLoop().schedule(this::checkStalled, TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
     }
 
@@ -180,7 +180,7 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
             pending.cancel(false);
         }
         queue.clear();
-        outgoing.give(reserved);
+        outgoing.release(reserved);
         reserved = 0;
         sequence.close();
     }

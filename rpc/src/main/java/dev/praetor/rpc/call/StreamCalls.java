@@ -73,7 +73,7 @@ final class StreamCalls implements StreamHandler, CallSink {
     }
 
     private void releaseBudget() {
-        outgoing.give(reserved);
+        outgoing.release(reserved);
         reserved = 0;
     }
 

@@ -101,7 +101,7 @@ final class CallStream implements StreamHandler {
     }
 
     /** Abandons the call. Closing the stream is the only way for a Consul client to tell the server. */
-    void giveUp() {
+    void abandon() {
         call = null;
         reader.release();
         stream().close();

@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * The limits of a connection pool.
  *
- * @param largestReply the maximum size of a response in bytes, including its header
+ * @param maxReplyBytes the maximum size of a response in bytes, including its header
  * @param replies the budget for all partially received responses
  */
-record Limits(int idleStreams, Duration idleTime, int largestReply, MemoryBudget replies) {}
+record Limits(int idleStreams, Duration idleTime, int maxReplyBytes, MemoryBudget replies) {}

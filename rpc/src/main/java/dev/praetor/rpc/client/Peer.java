@@ -151,7 +151,7 @@ final class Peer implements DialListener {
     }
 
     /** Called when the caller cancels a call. */
-    void giveUp(PendingCall call) {
+    void abandon(PendingCall call) {
         deadlines.remove(call);
         release(call, call.stream);
     }
@@ -160,7 +160,7 @@ final class Peer implements DialListener {
         if (stream == null) {
             waiting.remove(call);
         } else if (stream.call() == call) {
-            stream.link().giveUp(stream);
+            stream.link().abandon(stream);
         }
     }
 

@@ -43,7 +43,7 @@ final class PendingCall {
     private void cancelled() {
         Peer current = peer;
         if (current != null) {
-            current.run(() -> current.giveUp(this));
+            current.run(() -> current.abandon(this));
         }
     }
 
@@ -56,8 +56,8 @@ final class PendingCall {
     void complete(Outcome<byte[]> outcome) {
         try {
             reply.complete(outcome);
-        } catch (RuntimeException fault) {
-            LOG.atError().addKeyValue("method", method).setCause(fault).log("RPC response callback threw an exception");
+        } catch (RuntimeException error) {
+            LOG.atError().addKeyValue("method", method).setCause(error).log("RPC response callback threw an exception");
         }
     }
 }

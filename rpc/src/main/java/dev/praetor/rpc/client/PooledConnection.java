@@ -49,7 +49,7 @@ final class PooledConnection implements SessionListener {
             stream = new CallStream(
                     this,
                     new MessageReader(
-                            peer.settings().largestReply(), peer.settings().replies()));
+                            peer.settings().maxReplyBytes(), peer.settings().replies()));
             stream.attach(handler.session().open(stream));
         }
         active++;
@@ -89,10 +89,10 @@ final class PooledConnection implements SessionListener {
     }
 
     /** Called when a call is canceled or times out. */
-    void giveUp(CallStream stream) {
+    void abandon(CallStream stream) {
         active--;
         lastUsed = System.nanoTime();
-        stream.giveUp();
+        stream.abandon();
         peer.serveWaiting();
         closeWhenUnused();
     }

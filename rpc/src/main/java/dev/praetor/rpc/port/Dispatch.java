@@ -45,12 +45,12 @@ final class Dispatch {
     boolean accept(Channel channel, PortProtocol protocol, @Nullable SSLSession session) {
         CallOrigin origin =
                 new CallOrigin((InetSocketAddress) channel.remoteAddress(), protocol == PortProtocol.INSECURE);
-        String refusal = protocol == PortProtocol.RAFT ? security.serverRefusal(session) : null;
-        if (refusal != null) {
+        String rejection = protocol == PortProtocol.RAFT ? security.serverRejection(session) : null;
+        if (rejection != null) {
             LOG.atWarn()
                     .addKeyValue("from", origin.from().substring("from=".length()))
                     .addKeyValue("operation", "raft RPC")
-                    .log(refusal);
+                    .log(rejection);
             return false;
         }
         ChannelTakeover takeover = services.takeover(protocol);

@@ -30,7 +30,7 @@ public final class CloseNotifyInterceptor extends ChannelInboundHandlerAdapter {
     private boolean ended;
 
     /** Intercepts the next alert and runs the listener once instead of forwarding it. */
-    void tell(Runnable ended) {
+    void emit(Runnable ended) {
         listener = ended;
     }
 
@@ -51,11 +51,11 @@ public final class CloseNotifyInterceptor extends ChannelInboundHandlerAdapter {
             if (records > 0) {
                 context.fireChannelRead(bytes.readRetainedSlice(records));
             }
-            Runnable told = listener;
-            if (told != null) {
+            Runnable notified = listener;
+            if (notified != null) {
                 ended = true;
                 bytes.release();
-                told.run();
+                notified.run();
                 return;
             }
             pass(bytes.getByte(bytes.readerIndex()));

@@ -69,7 +69,7 @@ public final class SnapshotChannel extends ChannelInboundHandlerAdapter implemen
         if (end != null
                 && tls != null
                 && tls.engine().getSession().getProtocol().equals("TLSv1.2")) {
-            end.tell(exchange::inputEnded);
+            end.emit(exchange::inputEnded);
         }
         return exchange;
     }
@@ -136,7 +136,7 @@ public final class SnapshotChannel extends ChannelInboundHandlerAdapter implemen
     @Override
     public void close() {
         if (!output.isClosed()) {
-            breakOff();
+            abort();
             return;
         }
         input.discard();
@@ -156,7 +156,7 @@ public final class SnapshotChannel extends ChannelInboundHandlerAdapter implemen
     }
 
     /** Aborts the connection with a reset. */
-    void breakOff() {
+    void abort() {
         input.discard();
         output.fail("closed");
         hangUp();

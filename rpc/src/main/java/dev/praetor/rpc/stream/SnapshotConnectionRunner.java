@@ -29,7 +29,7 @@ public final class SnapshotConnectionRunner {
                     .addKeyValue("conn", exchange.origin().from())
                     .addKeyValue("error", String.valueOf(cause.getMessage()))
                     .log("Snapshot RPC error");
-            exchange.breakOff();
+            exchange.abort();
         }
     }
 }

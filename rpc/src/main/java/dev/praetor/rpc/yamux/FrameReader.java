@@ -84,7 +84,7 @@ final class FrameReader {
             case Frames.DATA -> data(flags, id, length);
             case Frames.WINDOW_UPDATE -> window(flags, id, length);
             case Frames.PING -> session.pinged(flags, length);
-            case Frames.GO_AWAY -> session.wentAway(length);
+            case Frames.GO_AWAY -> session.onGoAway(length);
             default -> session.violated("invalid msg type");
         }
     }

@@ -23,7 +23,7 @@ final class Frames {
     static final int INITIAL_WINDOW = 256 * 1024;
 
     /** The maximum payload of an outbound frame, so that streams share the connection fairly. */
-    static final int MOST_DATA = 64 * 1024;
+    static final int MAX_DATA = 64 * 1024;
 
     private Frames() {}
 }

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  * One end of a yamux connection, as a state machine: bytes go in and frames come out. It has no I/O, thread or clock of
  * its own (wire-rpc.md section 2). Confined to the connection's event loop.
  *
- * <p>Each stream uses a few hundred bytes even when idle, and there are at most {@link YamuxSettings#mostStreams}
+ * <p>Each stream uses a few hundred bytes even when idle, and there are at most {@link YamuxSettings#maxStreams}
  * streams. Inbound bytes go straight to the stream handlers, and the receive window bounds what a slow handler must
  * buffer. Outbound data is queued in each {@link Stream}.
  */
@@ -90,7 +90,7 @@ public final class Session {
      * limit is reached.
      */
     public boolean mayOpen() {
-        return isUsable() && unacknowledged < settings.backlog() && streams.size() < settings.mostStreams();
+        return isUsable() && unacknowledged < settings.backlog() && streams.size() < settings.maxStreams();
     }
 
     /** Returns whether streams can be opened now or once earlier ones are acknowledged. */
@@ -101,7 +101,7 @@ public final class Session {
     /** Opens a stream. Requires {@link #mayOpen}. */
     public Stream open(StreamHandler handler) {
         if (!mayOpen()) {
-            throw new IllegalStateException("no stream may be opened now");
+            throw new IllegalStateException("the session cannot open new streams");
         }
         int id = (int) nextId;
         nextId += 2;
@@ -211,7 +211,7 @@ public final class Session {
         ended = true;
         List<Stream> all = new ArrayList<>(streams.values());
         for (Stream each : all) {
-            each.breakOff(reason);
+            each.abort(reason);
         }
         streams.clear();
         turns.clear();
@@ -243,7 +243,7 @@ public final class Session {
     }
 
     /** Handles a GoAway frame. */
-    void wentAway(int code) {
+    void onGoAway(int code) {
         switch (code) {
             case NORMAL -> {
                 if (!remoteGoAway) {
@@ -274,7 +274,7 @@ public final class Session {
             eased();
         }
         if ((flags & Frames.RST) != 0) {
-            stream.breakOff("connection reset");
+            stream.abort("connection reset");
             return null;
         }
         return stream;
@@ -290,7 +290,7 @@ public final class Session {
             violated("duplicate stream initiated");
             return false;
         }
-        if (localGoAway || streams.size() >= settings.mostStreams()) {
+        if (localGoAway || streams.size() >= settings.maxStreams()) {
             output.header(Frames.WINDOW_UPDATE, Frames.RST, id, 0);
             return false;
         }

@@ -89,7 +89,7 @@ public final class Stream {
     public boolean takesAtOnce(int size) {
         return phase == Phase.OPEN
                 && queue.isEmpty()
-                && size <= Math.min(sendWindow, Frames.MOST_DATA)
+                && size <= Math.min(sendWindow, Frames.MAX_DATA)
                 && session.takesData();
     }
 
@@ -130,7 +130,7 @@ public final class Stream {
         if (phase == Phase.ENDED || queue.isEmpty() || sendWindow <= 0) {
             return;
         }
-        int size = (int) Math.min(queue.size(), Math.min(sendWindow, Frames.MOST_DATA));
+        int size = (int) Math.min(queue.size(), Math.min(sendWindow, Frames.MAX_DATA));
         sendWindow -= size;
         transmitted = true;
         waitingSince = session.now();
@@ -281,13 +281,13 @@ public final class Stream {
     }
 
     /** Called when the peer resets the stream or the session ends. */
-    void breakOff(String reason) {
+    void abort(String reason) {
         if (phase == Phase.ENDED) {
             return;
         }
-        boolean heard = phase == Phase.OPEN;
+        boolean received = phase == Phase.OPEN;
         end();
-        if (heard) {
+        if (received) {
             handler.broken(reason);
         }
     }
@@ -308,7 +308,7 @@ public final class Stream {
         boolean incomplete = phase == Phase.OPEN && inputAwaited && now - inputSince >= stallNanos;
         if (unfetched || incomplete) {
             session.output().header(Frames.WINDOW_UPDATE, Frames.RST, id, 0);
-            breakOff("i/o deadline reached");
+            abort("i/o deadline reached");
         } else if (phase == Phase.CLOSED && waited >= settings.closeTimeout().toNanos()) {
             reset();
         }

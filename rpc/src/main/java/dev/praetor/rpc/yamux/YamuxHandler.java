@@ -66,8 +66,8 @@ public final class YamuxHandler extends ChannelInboundHandlerAdapter implements 
     @Override
     public void handlerAdded(ChannelHandlerContext added) {
         context = added;
-        Session begun = new Session(dialer, settings, this, new Closing(), System::nanoTime);
-        session = begun;
+        Session started = new Session(dialer, settings, this, new Closing(), System::nanoTime);
+        session = started;
         schedule(added.channel().eventLoop(), settings.keepAlive());
     }
 

@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param closeTimeout how long to wait for the peer's FIN before resetting a closed stream
  * @param stallTimeout how long to wait for a window update or the rest of a message before resetting a stream
  * @param backlog the limit on locally opened streams that are not yet acknowledged
- * @param mostStreams the limit on concurrent streams; further inbound streams are reset
+ * @param maxStreams the limit on concurrent streams; further inbound streams are reset
  */
 public record YamuxSettings(
         Duration keepAlive,
@@ -20,7 +20,7 @@ public record YamuxSettings(
         Duration closeTimeout,
         Duration stallTimeout,
         int backlog,
-        int mostStreams) {
+        int maxStreams) {
 
     /**
      * Consul's values (wire-rpc.md section 2), plus Praetor's own limits of 30 s for a stalled stream and 16,384

@@ -38,7 +38,7 @@ class CallSequenceFuzzTest {
     private final class World implements CallSink, CallHandler {
         final Random random;
         final Deque<PendingReply<byte[]>> waiting = new ArrayDeque<>();
-        final List<Long> answered = new ArrayList<>();
+        final List<Long> responded = new ArrayList<>();
         final CallSequence sequence;
         int consumed;
         int cancelled;
@@ -74,7 +74,7 @@ class CallSequenceFuzzTest {
         public boolean write(byte[] head, byte[] body) {
             assertThat(ended).isFalse();
             ResponseHeader header = Headers.response(head);
-            answered.add(header.seq());
+            responded.add(header.seq());
             new MsgpackReader(body).skip();
             drained = random.nextInt(4) > 0;
             return true;
@@ -130,15 +130,15 @@ class CallSequenceFuzzTest {
                 time();
             }
             int whole = Math.min(calls, damagedAt);
-            assertThat(answered).hasSizeGreaterThanOrEqualTo(whole);
+            assertThat(responded).hasSizeGreaterThanOrEqualTo(whole);
             for (int call = 0; call < whole; call++) {
-                assertThat(answered.get(call)).isEqualTo(call);
+                assertThat(responded.get(call)).isEqualTo(call);
             }
             if (damagedAt >= calls) {
                 assertThat(consumed).isEqualTo(total);
                 assertThat(ended).isFalse();
             }
-            answeredInAll += answered.size();
+            answeredInAll += responded.size();
             sequence.close();
             assertThat(incoming.taken()).isZero();
             assertThat(cancelled).isEqualTo(waiting.size());

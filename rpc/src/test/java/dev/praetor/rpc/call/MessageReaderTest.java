@@ -65,9 +65,9 @@ class MessageReaderTest {
 
     @Test
     void rejectsOversizedMessageBeforeItArrives() {
-        assertRefused(1000, "80db000003e8", "message exceeds the limit of 1000 bytes");
-        assertRefused(1000, "ddffffffff", "message exceeds the limit of 1000 bytes");
-        assertRefused(8, "80a9616161616161616161", "message exceeds the limit of 8 bytes");
+        assertRejected(1000, "80db000003e8", "message exceeds the limit of 1000 bytes");
+        assertRejected(1000, "ddffffffff", "message exceeds the limit of 1000 bytes");
+        assertRejected(8, "80a9616161616161616161", "message exceeds the limit of 8 bytes");
     }
 
     @Test
@@ -81,7 +81,7 @@ class MessageReaderTest {
         assertThat(small.taken()).isZero();
     }
 
-    private void assertRefused(int limit, String hex, String message) {
+    private void assertRejected(int limit, String hex, String message) {
         byte[] bytes = HexFormat.of().parseHex(hex);
         MessageReader reader = new MessageReader(limit, budget);
         assertThatThrownBy(() -> reader.read(Unpooled.wrappedBuffer(bytes), 0, bytes.length))

@@ -105,11 +105,11 @@ class ConnectionPoolTest {
     @Test
     void callOnAnEventLoopStaysThere() throws Exception {
         EventLoop loop = loops.of(1);
-        CompletableFuture<Boolean> there = new CompletableFuture<>();
+        CompletableFuture<Boolean> present = new CompletableFuture<>();
         loop.execute(() ->
-                pool.call(server, "Test.Echo", BODY, LONG).whenDone(outcome -> there.complete(loop.inEventLoop())));
+                pool.call(server, "Test.Echo", BODY, LONG).whenDone(outcome -> present.complete(loop.inEventLoop())));
 
-        assertThat(Calls.get(there)).isTrue();
+        assertThat(Calls.get(present)).isTrue();
     }
 
     @Test

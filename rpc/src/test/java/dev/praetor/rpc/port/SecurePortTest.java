@@ -231,7 +231,8 @@ class SecurePortTest {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the echo shows whether it was sent
-    private Channel dialRaft(ServerAddress server, TransportSecurity security, Queue<String> heard) throws Exception {
+    private Channel dialRaft(ServerAddress server, TransportSecurity security, Queue<String> received)
+            throws Exception {
         CompletableFuture<Channel> dialed = new CompletableFuture<>();
         new Dialer(loops, security).dial(server, PortProtocol.RAFT, new DialListener() {
             @Override
@@ -240,7 +241,7 @@ class SecurePortTest {
                     @Override
                     public void channelRead(ChannelHandlerContext context, Object message) {
                         ByteBuf bytes = (ByteBuf) message;
-                        heard.add(bytes.toString(StandardCharsets.US_ASCII));
+                        received.add(bytes.toString(StandardCharsets.US_ASCII));
                         bytes.release();
                     }
                 });
@@ -259,20 +260,20 @@ class SecurePortTest {
     @Test
     void acceptsRaftWithServerCertificate() throws Exception {
         TestTls tls = TestTls.of("server", "TLSv1.3");
-        Queue<String> heard = new ConcurrentLinkedQueue<>();
-        Channel channel = dialRaft(port(tls), tls, heard);
+        Queue<String> received = new ConcurrentLinkedQueue<>();
+        Channel channel = dialRaft(port(tls), tls, received);
 
-        org.awaitility.Awaitility.await().until(() -> String.join("", heard).equals("hello"));
+        org.awaitility.Awaitility.await().until(() -> String.join("", received).equals("hello"));
         channel.close().sync();
     }
 
     @Test
     void rejectsRaftWithClientCertificate() throws Exception {
         TestTls tls = TestTls.of("client", "TLSv1.3");
-        Queue<String> heard = new ConcurrentLinkedQueue<>();
-        Channel channel = dialRaft(port(tls), tls, heard);
+        Queue<String> received = new ConcurrentLinkedQueue<>();
+        Channel channel = dialRaft(port(tls), tls, received);
 
         assertThat(channel.closeFuture().await(10_000)).isTrue();
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
     }
 }

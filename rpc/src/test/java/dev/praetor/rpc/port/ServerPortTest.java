@@ -174,7 +174,7 @@ class ServerPortTest {
                 "single-exec-remote")) {
             Vector vector = Vector.read(name);
             Recorded recorded = new Recorded(vector);
-            calls.on(recorded.method, (method, body, origin) -> recorded.answer());
+            calls.on(recorded.method, (method, body, origin) -> recorded.response());
             try (Peer peer = connect()) {
                 peer.send(vector.request());
                 assertThat(peer.read(vector.reply().length)).as(name).isEqualTo(vector.reply());
@@ -196,7 +196,7 @@ class ServerPortTest {
             body = Arrays.copyOfRange(vector.reply(), in.position(), vector.reply().length);
         }
 
-        Reply<byte[]> answer() {
+        Reply<byte[]> response() {
             return error.isEmpty() ? Reply.of(body) : Reply.failed(new IOException(error));
         }
     }
@@ -341,9 +341,9 @@ class ServerPortTest {
     void rejectedCallClosesOnlyItsStream() throws Exception {
         try (Peer peer = connect().send((byte) 4)) {
             peer.send(join(syn(1), data(1, request("Nope.Get", 1, "80"))));
-            byte[] refusal = data(1, reply("rpc: can't find service Nope.Get", "Nope.Get", 1, "80"));
+            byte[] rejection = data(1, reply("rpc: can't find service Nope.Get", "Nope.Get", 1, "80"));
             assertThat(peer.read(12)).isEqualTo(ack(1));
-            assertThat(peer.read(refusal.length)).isEqualTo(refusal);
+            assertThat(peer.read(rejection.length)).isEqualTo(rejection);
             assertThat(peer.read(12)).isEqualTo(frame(1, 4, 1, 0));
         }
     }

@@ -21,7 +21,7 @@ class CloseNotifyInterceptorTest {
 
     private final CloseNotifyInterceptor end = new CloseNotifyInterceptor();
     private final EmbeddedChannel channel = new EmbeddedChannel(end);
-    private final AtomicInteger told = new AtomicInteger();
+    private final AtomicInteger notified = new AtomicInteger();
 
     private static byte[] record(int type, int size) {
         byte[] bytes = new byte[5 + size];
@@ -71,8 +71,8 @@ class CloseNotifyInterceptorTest {
         for (int round = 0; round < 500; round++) {
             EmbeddedChannel each = new EmbeddedChannel();
             CloseNotifyInterceptor watched = new CloseNotifyInterceptor();
-            AtomicInteger heard = new AtomicInteger();
-            watched.tell(heard::incrementAndGet);
+            AtomicInteger received = new AtomicInteger();
+            watched.emit(received::incrementAndGet);
             each.pipeline().addLast(watched);
             byte[] data = joined(
                     record(DATA, random.nextInt(600)), record(DATA, random.nextInt(3)), record(22, random.nextInt(40)));
@@ -91,7 +91,7 @@ class CloseNotifyInterceptorTest {
                 }
             }
             assertThat(through.toByteArray()).isEqualTo(data);
-            assertThat(heard).hasValue(1);
+            assertThat(received).hasValue(1);
             assertThat(each.finish()).isFalse();
         }
     }
@@ -101,14 +101,14 @@ class CloseNotifyInterceptorTest {
         channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object message) {
-                end.tell(told::incrementAndGet);
+                end.emit(notified::incrementAndGet);
                 context.fireChannelRead(message);
             }
         });
         channel.writeInbound(Unpooled.wrappedBuffer(joined(record(DATA, 7), record(ALERT, 26))));
 
         assertThat(passed()).isEqualTo(record(DATA, 7));
-        assertThat(told).hasValue(1);
+        assertThat(notified).hasValue(1);
     }
 
     @Test

@@ -168,10 +168,10 @@ class SnapshotExchangeTest {
     @MethodSource("transports")
     void abortedRestoreIsNotACleanEndOfInput(TransportSecurity security) throws Exception {
         AtomicReference<Throwable> failure = new AtomicReference<>();
-        CountDownLatch begun = new CountDownLatch(1);
+        CountDownLatch started = new CountDownLatch(1);
         ServerAddress server = port(security, exchange -> {
             exchange.readValue(1000);
-            begun.countDown();
+            started.countDown();
             try {
                 exchange.input().readAllBytes();
             } catch (IOException cause) {
@@ -182,7 +182,7 @@ class SnapshotExchangeTest {
         exchange.output().write(REQUEST);
         exchange.output().write(new byte[50_000]);
         exchange.output().flush();
-        assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(started.await(10, TimeUnit.SECONDS)).isTrue();
         exchange.close();
 
         await().untilAtomic(failure, org.hamcrest.Matchers.notNullValue());

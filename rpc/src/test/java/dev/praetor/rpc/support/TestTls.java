@@ -130,7 +130,7 @@ public record TestTls(SSLContext incoming, SSLContext outgoing, boolean isRequir
     }
 
     @Override
-    public @Nullable String serverRefusal(@Nullable SSLSession session) {
+    public @Nullable String serverRejection(@Nullable SSLSession session) {
         try {
             if (session == null) {
                 return "no TLS";

@@ -96,8 +96,8 @@ class RecordedFramesTest {
     @Test
     void dialerOpensStreamsLikeConsulAndReadsServerFrames() {
         Side dialer = new Side(true);
-        Map<Integer, ByteBuf> asked = payloads(frames(true));
-        int streams = asked.keySet().stream().mapToInt(each -> each).max().orElseThrow();
+        Map<Integer, ByteBuf> requested = payloads(frames(true));
+        int streams = requested.keySet().stream().mapToInt(each -> each).max().orElseThrow();
         for (int id = 1; id <= streams; id += 2) {
             Stream stream = dialer.session.open(dialer.collect(id));
             dialer.streams.put(id, stream);

@@ -214,8 +214,8 @@ class SessionModelTest {
             streamEnd.stream.consumed(some);
         }
 
-        void carry(End from, End to, int most) {
-            int size = Math.min(most, from.pipe.readableBytes());
+        void carry(End from, End to, int max) {
+            int size = Math.min(max, from.pipe.readableBytes());
             ByteBuf piece = from.pipe.readBytes(size);
             from.pipe.discardSomeReadBytes();
             to.session.receive(piece);

@@ -350,7 +350,7 @@ class SessionTest {
 
     @Test
     void rejectsStreamsOverTheLimit() {
-        for (int count = 0; count < YamuxSettings.DEFAULT.mostStreams(); count++) {
+        for (int count = 0; count < YamuxSettings.DEFAULT.maxStreams(); count++) {
             acceptor.receive(frame(Frames.WINDOW_UPDATE, Frames.SYN, 1 + 2 * count, 0));
         }
         out.take();
@@ -404,12 +404,12 @@ class SessionTest {
     }
 
     private void assertBroken(ByteBuf bytes, String reason) {
-        EventLog heard = new EventLog();
-        Session session = new Session(false, YamuxSettings.DEFAULT, out, heard, clock::nanoTime);
+        EventLog received = new EventLog();
+        Session session = new Session(false, YamuxSettings.DEFAULT, out, received, clock::nanoTime);
         out.take();
         session.receive(bytes);
 
         assertThat(out.take()).endsWith("away 0 1");
-        assertThat(heard.events).endsWith("ended " + reason);
+        assertThat(received.events).endsWith("ended " + reason);
     }
 }

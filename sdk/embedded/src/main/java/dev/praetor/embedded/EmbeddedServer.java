@@ -1,9 +1,9 @@
 package dev.praetor.embedded;
 
 import dev.praetor.agent.Agent;
-import dev.praetor.agent.Controls;
+import dev.praetor.agent.HostContext;
+import dev.praetor.agent.cluster.ClusterEnvironment;
 import dev.praetor.agent.cluster.GossipPools;
-import dev.praetor.agent.cluster.Surroundings;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.base.log.LogSystem;
@@ -17,16 +17,16 @@ import dev.praetor.gossip.PoolHub;
 import dev.praetor.gossip.SingleMemberPool;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.CallHandler;
-import dev.praetor.server.LogObserver;
-import dev.praetor.server.Pools;
-import dev.praetor.server.ServerLinks;
 import dev.praetor.server.ServerNode;
-import dev.praetor.server.ServerSettings;
-import dev.praetor.server.ServerTools;
+import dev.praetor.server.cluster.Pools;
+import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.leader.LeaderObserver;
-import dev.praetor.server.leader.ServerRule;
-import dev.praetor.server.members.PraetorMark;
+import dev.praetor.server.members.PraetorTag;
+import dev.praetor.server.members.ServerRule;
 import dev.praetor.server.members.ServerTags;
+import dev.praetor.server.module.LogObserver;
+import dev.praetor.server.module.ServerTools;
+import dev.praetor.server.settings.ServerSettings;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A running server of an {@link EmbeddedCluster}: an agent that listens only on its HTTP port. Owned by the cluster.
  */
-final class EmbeddedServer implements Surroundings, AutoCloseable {
+final class EmbeddedServer implements ClusterEnvironment, AutoCloseable {
 
     private static final int WATCH_THREADS = 2;
     private static final int READ_THREADS = 2;
@@ -66,7 +66,7 @@ final class EmbeddedServer implements Surroundings, AutoCloseable {
             agent = Agent.start(
                     config,
                     id,
-                    new Controls(
+                    new HostContext(
                             () -> {},
                             () -> {},
                             () -> {},
@@ -105,10 +105,10 @@ final class EmbeddedServer implements Surroundings, AutoCloseable {
         PoolHub wan = new PoolHub();
         String name = config.node().name();
         Pools pools = new Pools(
-                cluster.gossip().join(ServerTags.member(name, address, PraetorMark.on(tags.lan())), lan),
+                cluster.gossip().join(ServerTags.member(name, address, PraetorTag.addTo(tags.lan())), lan),
                 lan,
                 new SingleMemberPool(
-                        ServerTags.member(name + "." + datacenter, address, PraetorMark.on(tags.wan())), wan),
+                        ServerTags.member(name + "." + datacenter, address, PraetorTag.addTo(tags.wan())), wan),
                 wan);
         return GossipPools.complete(pools, datacenter, timers);
     }
@@ -124,7 +124,7 @@ final class EmbeddedServer implements Surroundings, AutoCloseable {
             Time time,
             Pools pools,
             LogObserver log,
-            LeaderObserver duties,
+            LeaderObserver tasks,
             @Nullable ServerLinks links,
             FatalErrorHandler fatal) {
         ServerTools tools = new ServerTools(
@@ -137,7 +137,7 @@ final class EmbeddedServer implements Surroundings, AutoCloseable {
                 pools,
                 ServerRule.ALL,
                 log,
-                duties,
+                tasks,
                 links(settings.nodeName()));
         ExecutorService apply = threads("apply", 1);
         ServerNode started = ServerNode.start(
@@ -149,11 +149,11 @@ final class EmbeddedServer implements Surroundings, AutoCloseable {
     }
 
     private ExecutorService threads(String name, int count) {
-        ExecutorService made = cluster.work()
+        ExecutorService created = cluster.work()
                 .counted(Executors.newFixedThreadPool(
                         count, Thread.ofPlatform().daemon().name(name + "-", 0).factory()));
-        threads.add(made);
-        return made;
+        threads.add(created);
+        return created;
     }
 
     private ServerLinks links(String name) {

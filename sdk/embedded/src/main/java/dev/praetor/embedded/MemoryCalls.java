@@ -32,9 +32,9 @@ record MemoryCalls(Function<String, @Nullable CallHandler> reachable) implements
             return Reply.failed(CallFailedException.unconnected(
                     "failed to get conn: dial tcp " + server.hostAndPort() + ": connect: connection refused", null));
         }
-        Reply<byte[]> answer = handler.call(method, body, ORIGIN);
-        PendingReply<byte[]> carried = new PendingReply<>(answer::cancel);
-        answer.whenDone(outcome -> carried.complete(overTheWire(outcome)));
+        Reply<byte[]> response = handler.call(method, body, ORIGIN);
+        PendingReply<byte[]> carried = new PendingReply<>(response::cancel);
+        response.whenDone(outcome -> carried.complete(overTheWire(outcome)));
         return carried;
     }
 

@@ -3,7 +3,7 @@ package dev.praetor.embedded;
 import dev.praetor.base.log.LogFormat;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.cli.CommandLine;
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -94,11 +94,11 @@ public final class Requests implements Function<List<String>, String> {
     }
 
     private EmbeddedCluster cluster() {
-        EmbeddedCluster made = cluster;
-        if (made == null) {
+        EmbeddedCluster created = cluster;
+        if (created == null) {
             throw new IllegalArgumentException("there is no cluster yet");
         }
-        return made;
+        return created;
     }
 
     private static int number(List<String> words) {

@@ -77,34 +77,34 @@ final class Servers implements AutoCloseable {
         if (running != null) {
             return running;
         }
-        Host made = Host.open();
+        Host created = Host.open();
         try {
             List<String> cluster = new ArrayList<>(List.of("cluster", Integer.toString(count)));
             cluster.addAll(configuration);
-            made.ask(cluster.toArray(new String[0]));
+            created.call(cluster.toArray(new String[0]));
             int[] opened = new int[count];
             for (int number = 0; number < count; number++) {
-                opened[number] = Integer.parseInt(made.ask("start", Integer.toString(number)));
+                opened[number] = Integer.parseInt(created.call("start", Integer.toString(number)));
             }
-            made.ask("settle");
+            created.call("settle");
             for (String command : commands) {
-                run(made, opened[0], command);
+                run(created, opened[0], command);
             }
-            made.ask("mark");
-            outerClasses.forEach(outer -> made.ask("push-mark"));
+            created.call("mark");
+            outerClasses.forEach(outer -> created.call("push-mark"));
             ports = opened;
         } catch (RuntimeException failure) {
-            made.close();
+            created.close();
             throw failure;
         }
-        host = made;
-        return made;
+        host = created;
+        return created;
     }
 
     private String run(Host running, int port, String line) {
         List<String> words = new ArrayList<>(List.of("command", "127.0.0.1:" + port, token));
         words.addAll(ShellWords.of(line));
-        return running.ask(words.toArray(new String[0]));
+        return running.call(words.toArray(new String[0]));
     }
 
     String run(String line) {
@@ -112,7 +112,7 @@ final class Servers implements AutoCloseable {
     }
 
     String ask(String... words) {
-        return start().ask(words);
+        return start().call(words);
     }
 
     synchronized int port(int number) {
@@ -210,7 +210,7 @@ final class Servers implements AutoCloseable {
         marked = true;
         if (host != null) {
             repair(host);
-            host.ask("mark");
+            host.call("mark");
             registeredBefore.addAll(registered);
             registered.clear();
         }
@@ -220,7 +220,7 @@ final class Servers implements AutoCloseable {
     synchronized void beginNestedClass() {
         beginTest();
         if (host != null) {
-            host.ask("push-mark");
+            host.call("push-mark");
         }
         outerClasses.push(Set.copyOf(registeredBefore));
         marked = false;
@@ -233,7 +233,7 @@ final class Servers implements AutoCloseable {
         registeredBefore.retainAll(outer);
         marked = true;
         if (host != null) {
-            host.ask("pop-mark");
+            host.call("pop-mark");
         }
     }
 
@@ -255,9 +255,9 @@ final class Servers implements AutoCloseable {
     private void repair(Host running) {
         if (count > 1) {
             for (int number = 0; number < count; number++) {
-                running.ask("start", Integer.toString(number));
+                running.call("start", Integer.toString(number));
             }
-            running.ask("heal");
+            running.call("heal");
         }
     }
 
@@ -273,7 +273,7 @@ final class Servers implements AutoCloseable {
 
     /** Returns the most recent log lines, or an empty string before startup. */
     synchronized String log() {
-        return host == null ? "" : host.ask("log");
+        return host == null ? "" : host.call("log");
     }
 
     @Override

@@ -55,8 +55,8 @@ final class SharedServers {
     }
 
     /** A fork-join worker may pick up another class while it waits for its own tests; it must not wait for itself. */
-    private static boolean conflict(Lock held, Lock wanted) {
-        return !held.thread().equals(wanted.thread()) && !Collections.disjoint(held.names(), wanted.names());
+    private static boolean conflict(Lock held, Lock expected) {
+        return !held.thread().equals(expected.thread()) && !Collections.disjoint(held.names(), expected.names());
     }
 
     private synchronized void unlock(Lock lock) {

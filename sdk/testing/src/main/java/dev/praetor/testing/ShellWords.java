@@ -14,7 +14,7 @@ final class ShellWords {
     static List<String> of(String line) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
-        boolean begun = false;
+        boolean started = false;
         char quote = 0;
         for (int at = 0; at < line.length(); at++) {
             char letter = line.charAt(at);
@@ -26,22 +26,22 @@ final class ShellWords {
                 }
             } else if (letter == '\'' || letter == '"') {
                 quote = letter;
-                begun = true;
+                started = true;
             } else if (Character.isWhitespace(letter)) {
-                if (begun) {
+                if (started) {
                     words.add(word.toString());
                     word.setLength(0);
-                    begun = false;
+                    started = false;
                 }
             } else {
                 word.append(letter);
-                begun = true;
+                started = true;
             }
         }
         if (quote != 0) {
             throw new IllegalArgumentException("unterminated quote: " + line);
         }
-        if (begun) {
+        if (started) {
             words.add(word.toString());
         }
         return words;

@@ -11,8 +11,8 @@ import java.util.function.UnaryOperator;
  * @param downPolicy the down policy of client agents, as shown in responses
  * @param keyList whether listing keys requires {@code list} access
  * @param initialManagement the secret of the management token that the leader creates; empty for none
- * @param around decorates the server's token resolver with the enclosing agent's own tokens
- * @param shortestLife the minimum TTL of an expiring token, normally one minute
+ * @param resolverDecorator decorates the server's token resolver with the enclosing agent's own tokens
+ * @param minTokenTtl the minimum TTL of an expiring token, normally one minute
  */
 public record AclSettings(
         boolean enabled,
@@ -20,8 +20,8 @@ public record AclSettings(
         String downPolicy,
         boolean keyList,
         String initialManagement,
-        UnaryOperator<TokenResolver> around,
-        Duration shortestLife) {
+        UnaryOperator<TokenResolver> resolverDecorator,
+        Duration minTokenTtl) {
 
     /** ACLs disabled. */
     public static final AclSettings OFF =

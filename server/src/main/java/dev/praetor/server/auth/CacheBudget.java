@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CacheBudget {
 
-    private static final long SMALLEST_LIMIT = 16L << 20;
+    private static final long MIN_LIMIT = 16L << 20;
 
     private final long limit;
     private final List<Map<?, ?>> caches = new ArrayList<>();
@@ -47,7 +47,7 @@ final class CacheBudget {
 
     /** A budget of an eighth of the heap. */
     static CacheBudget ofHeap() {
-        return new CacheBudget(Math.max(SMALLEST_LIMIT, Runtime.getRuntime().maxMemory() / 8));
+        return new CacheBudget(Math.max(MIN_LIMIT, Runtime.getRuntime().maxMemory() / 8));
     }
 
     synchronized <K, V> Cache<K, V> newCache() {

@@ -62,9 +62,9 @@ public final class ContentHash {
         return this;
     }
 
-    private ContentHash addAll(@Nullable List<String> texts) {
-        if (texts != null) {
-            texts.forEach(this::add);
+    private ContentHash addAll(@Nullable List<String> strings) {
+        if (strings != null) {
+            strings.forEach(this::add);
         }
         return this;
     }

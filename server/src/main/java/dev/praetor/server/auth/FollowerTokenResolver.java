@@ -4,7 +4,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +26,9 @@ public final class FollowerTokenResolver implements TokenResolver {
     private static final int MAX_SECRET_LENGTH = 256;
 
     /** Pauses double up to the last one, which makes about two seconds in total. */
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(1);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(1);
 
-    private static final Duration LAST_PAUSE = Duration.ofMillis(1024);
+    private static final Duration MAX_BACKOFF = Duration.ofMillis(1024);
 
     private final StateTokenResolver local;
     private final Leader leader;
@@ -57,39 +57,39 @@ public final class FollowerTokenResolver implements TokenResolver {
     }
 
     @Override
-    public @Nullable Reply<Permissions> ask(String token) {
+    public @Nullable Reply<Permissions> resolveAsync(String token) {
         if (!mayBeReplicating(token) || !lookups.tryAcquire()) {
             return null;
         }
-        PendingReply<Permissions> rights = new PendingReply<>();
+        PendingReply<Permissions> permissions = new PendingReply<>();
         leader.find(token).whenDone(outcome -> {
             if (outcome instanceof Outcome.Success<?>) {
-                await(token, FIRST_PAUSE, rights);
+                await(token, INITIAL_BACKOFF, permissions);
             } else {
-                resolve(token, rights);
+                resolve(token, permissions);
             }
         });
-        return rights;
+        return permissions;
     }
 
     private boolean mayBeReplicating(String token) {
         return !token.isEmpty() && token.length() <= MAX_SECRET_LENGTH && leader.isRemote() && !local.has(token);
     }
 
-    private void await(String token, Duration pause, PendingReply<Permissions> rights) {
-        if (local.has(token) || pause.compareTo(LAST_PAUSE) > 0) {
-            resolve(token, rights);
+    private void await(String token, Duration pause, PendingReply<Permissions> permissions) {
+        if (local.has(token) || pause.compareTo(MAX_BACKOFF) > 0) {
+            resolve(token, permissions);
             return;
         }
-        timers.schedule(pause, () -> await(token, pause.multipliedBy(2), rights));
+        timers.schedule(pause, () -> await(token, pause.multipliedBy(2), permissions));
     }
 
-    private void resolve(String token, PendingReply<Permissions> rights) {
+    private void resolve(String token, PendingReply<Permissions> permissions) {
         lookups.release();
         try {
-            rights.succeed(local.of(token));
+            permissions.succeed(local.of(token));
         } catch (RpcException denied) {
-            rights.fail(denied);
+            permissions.fail(denied);
         }
     }
 }

@@ -8,7 +8,7 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.rule.NamedRules;
 import dev.praetor.model.acl.rule.RuleSet;
 import dev.praetor.model.acl.rule.RulesException;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,9 +4,9 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.server.route.PermissionRule;
-import dev.praetor.server.route.PermissionRules;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.PermissionRule;
+import dev.praetor.protocol.PermissionRules;
+import dev.praetor.protocol.RpcException;
 
 /**
  * The permissions of a request's token. RPC methods check them before writing and pass them to their queries. Immutable
@@ -14,9 +14,9 @@ import dev.praetor.server.route.RpcException;
  *
  * @param authorizer makes the access decisions
  * @param accessorId identifies the token in errors; empty for the anonymous token
- * @param atOnce whether these permissions replaced others during a blocking query, which then returns immediately
+ * @param nonBlocking whether these permissions replaced others during a blocking query, which then returns immediately
  */
-public record Permissions(Authorizer authorizer, String accessorId, boolean atOnce) {
+public record Permissions(Authorizer authorizer, String accessorId, boolean nonBlocking) {
 
     /** The permissions of every request when ACLs are disabled. */
     public static final Permissions UNLIMITED = new Permissions(Authorizer.everything(), "", false);
@@ -26,12 +26,12 @@ public record Permissions(Authorizer authorizer, String accessorId, boolean atOn
     }
 
     /** Returns a copy that makes a blocking query return immediately. */
-    Permissions answeringAtOnce() {
+    public Permissions asNonBlocking() {
         return new Permissions(authorizer, accessorId, true);
     }
 
     /** Whether the request carried a token. Only then does the response report ACL filtering (http-api.md 1.3). */
-    public boolean isNamed() {
+    public boolean hasToken() {
         return !accessorId.isEmpty();
     }
 
@@ -46,7 +46,7 @@ public record Permissions(Authorizer authorizer, String accessorId, boolean atOn
      */
     public void require(Resource resource, Access access, String name) {
         if (!authorizer.allows(resource, access, name)) {
-            throw refusal(resource, access, name);
+            throw denied(resource, access, name);
         }
     }
 
@@ -73,21 +73,21 @@ public record Permissions(Authorizer authorizer, String accessorId, boolean atOn
         if (!allows(rule.resource(), rule.access(), name)) {
             throw rule.plainError()
                     ? new RpcException("Permission denied")
-                    : refusal(rule.resource(), rule.access(), name);
+                    : denied(rule.resource(), rule.access(), name);
         }
     }
 
     /** Checks a permission on a key, which need not be valid UTF-8. */
     public void require(Access access, Bytes key) {
         if (!authorizer.allows(Resource.KEY, access, key.array())) {
-            throw refusal(Resource.KEY, access, key.toString());
+            throw denied(Resource.KEY, access, key.toString());
         }
     }
 
     /** Checks a permission on a resource that has no names. */
     public void require(Resource resource, Access access) {
         if (!authorizer.allows(resource, access, "")) {
-            throw refusal(resource, access, "");
+            throw denied(resource, access, "");
         }
     }
 
@@ -96,19 +96,19 @@ public record Permissions(Authorizer authorizer, String accessorId, boolean atOn
      *
      * @param name the target; empty for resources without names and for the empty key prefix
      */
-    public RpcException refusal(Resource resource, Access access, String name) {
+    public RpcException denied(Resource resource, Access access, String name) {
         return denial(resource, access, name.isEmpty() ? "" : " on \"" + name + "\"");
     }
 
     /** The error for a stored object whose name the token may not read. */
-    public RpcException refusalOnHidden(Resource resource, Access access) {
+    public RpcException deniedOnHidden(Resource resource, Access access) {
         return denial(resource, access, " on the existing " + resource.text() + " that the request refers to");
     }
 
     private RpcException denial(Resource resource, Access access, String target) {
         String lacks = " lacks permission '" + resource.text() + ":" + access.text() + "'" + target;
         return new RpcException(
-                isNamed()
+                hasToken()
                         ? "Permission denied: token with AccessorID '" + accessorId + "'" + lacks
                         : "Permission denied: anonymous token" + lacks
                                 + ". The anonymous token is used implicitly when a request does not specify a token.");

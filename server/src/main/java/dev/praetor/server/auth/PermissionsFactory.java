@@ -4,7 +4,7 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.rule.AccessExplainer;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.RuleSet;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.state.acl.Builtin;
 import java.time.Instant;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.praetor.server.auth;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.ApplyBootstrap;
@@ -32,9 +32,9 @@ public final class StateTokenResolver implements TokenResolver {
             WeakReference<ACLToken> token,
             @Unsigned long policies,
             @Unsigned long roles,
-            Permissions rights) {
+            Permissions permissions) {
 
-        boolean holds(ACLToken row, StateSnapshot now) {
+        boolean isCurrent(ACLToken row, StateSnapshot now) {
             return token.refersTo(row)
                     && policies == now.table(AclTables.POLICIES).lastChange()
                     && roles == now.table(AclTables.ROLES).lastChange();
@@ -73,19 +73,19 @@ public final class StateTokenResolver implements TokenResolver {
             throw unknown(token, now);
         }
         CacheEntry known = tokens.get(row.secretId());
-        if (known != null && known.holds(row, now)) {
-            return known.rights();
+        if (known != null && known.isCurrent(row, now)) {
+            return known.permissions();
         }
         CacheEntry found = new CacheEntry(
                 new WeakReference<>(row),
                 now.table(AclTables.POLICIES).lastChange(),
                 now.table(AclTables.ROLES).lastChange(),
                 granted.of(AclLookup.in(now), row));
-        if (known != null && known.rights().equals(found.rights())) {
-            found = new CacheEntry(found.token(), found.policies(), found.roles(), known.rights());
+        if (known != null && known.permissions().equals(found.permissions())) {
+            found = new CacheEntry(found.token(), found.policies(), found.roles(), known.permissions());
         }
         tokens.put(row.secretId(), found, ENTRY_BYTES + row.secretId().length());
-        return found.rights();
+        return found.permissions();
     }
 
     /** Whether this server's state has a token, expired or not. */
@@ -110,11 +110,11 @@ public final class StateTokenResolver implements TokenResolver {
 
     /** No token can exist before the ACL system is bootstrapped, and the error says so. */
     private static RpcException unknown(String token, StateSnapshot now) {
-        RpcException refusal = TokenResolver.unknown(token);
+        RpcException rejection = TokenResolver.unknown(token);
         return ApplyBootstrap.resetIndex(now) != 0
-                ? refusal
+                ? rejection
                 : new RpcException(
                         "ACL system must be bootstrapped before making any requests that require authorization: "
-                                + refusal.getMessage());
+                                + rejection.getMessage());
     }
 }

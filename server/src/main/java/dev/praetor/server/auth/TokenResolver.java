@@ -1,7 +1,7 @@
 package dev.praetor.server.auth;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves a token to its current permissions. Thread-safe, and may be called on event loops. */
@@ -16,7 +16,7 @@ public interface TokenResolver {
      *
      * @param token the secret, empty for the anonymous token
      * @throws RpcException {@code ACL not found} if the token does not exist or has expired
-     * @throws dev.praetor.server.route.TryAgainException if another datacenter has not responded yet
+     * @throws dev.praetor.protocol.TryAgainException if another datacenter has not responded yet
      */
     Permissions of(String token);
 
@@ -24,7 +24,7 @@ public interface TokenResolver {
      * Resolves a token asynchronously. Returns {@code null} if {@link #of} is already up to date. The reply fails like
      * {@link #of}.
      */
-    default @Nullable Reply<Permissions> ask(String token) {
+    default @Nullable Reply<Permissions> resolveAsync(String token) {
         return null;
     }
 

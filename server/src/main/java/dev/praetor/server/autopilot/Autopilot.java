@@ -13,11 +13,11 @@ import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.operator.AutopilotSetConfigRequest;
 import dev.praetor.model.operator.RaftCluster;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.leader.LeaderDuty;
+import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.LeaderWrites;
 import dev.praetor.server.leader.PeerRemoval;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.operator.AutopilotTable;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>State is owned by the leader's executor, which runs one task at a time.
  */
-public final class Autopilot implements LeaderDuty, AutoCloseable {
+public final class Autopilot implements LeaderTask, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.autopilot");
 
@@ -78,7 +78,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
     }
 
     /**
-     * Creates an idle instance; {@link #begin} starts it.
+     * Creates an idle instance; {@link #startPolling} starts it.
      *
      * @param datacenter the local datacenter
      * @param self this server's node ID
@@ -111,7 +111,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
     }
 
     /** Starts polling the servers until closed. Thread-safe. */
-    public void begin() {
+    public void startPolling() {
         executor.execute(this::poll);
     }
 
@@ -124,7 +124,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
      * Returns server health from a poll that starts after this call. Takes at most one second, or two if a poll is
      * already running, and much less if every server responds or is known to be down. Thread-safe.
      */
-    public Reply<AutopilotOverview> lookNow() {
+    public Reply<AutopilotOverview> pollNow() {
         PendingReply<AutopilotOverview> reply = new PendingReply<>();
         executor.execute(() -> poller.poll(() -> reply.succeed(overview)));
         return reply;
@@ -142,7 +142,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
     }
 
     /** Registers a listener that runs on the leader's executor after each poll and must not block. Thread-safe. */
-    public void onLook(Consumer<AutopilotOverview> listener) {
+    public void onPoll(Consumer<AutopilotOverview> listener) {
         listeners.add(listener);
     }
 
@@ -180,7 +180,7 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
     private void writeInitial() {
         if (AutopilotTable.read(consensus.snapshot()) == null) {
             AutopilotSetConfigRequest request =
-                    new AutopilotSetConfigRequest(datacenter, initial, false, Answers.NO_TOKEN);
+                    new AutopilotSetConfigRequest(datacenter, initial, false, Responses.NO_TOKEN);
             writes.write(term, MessageType.AUTOPILOT, request, LOG, "failed to initialize config", applied -> {});
         }
     }
@@ -239,9 +239,9 @@ public final class Autopilot implements LeaderDuty, AutoCloseable {
         List<KnownServer> servers = directory.servers();
         List<Member> members = consensus.members();
         ServerStats newest = statsAtPollStart == null ? local : statsAtPollStart;
-        Assessment assessment = new Assessment(
+        HealthAssessment assessment = new HealthAssessment(
                 config(),
-                consensus.leaderSilence(),
+                consensus.timeSinceLeaderContact(),
                 servers,
                 members,
                 leadership.leaderId(),

@@ -5,9 +5,9 @@ import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.operator.RaftCluster;
-import dev.praetor.server.leader.ServerRule;
 import dev.praetor.server.members.RaftClusters;
 import dev.praetor.server.members.ServerMember;
+import dev.praetor.server.members.ServerRule;
 import dev.praetor.state.catalog.CatalogReads;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class ServerDirectory {
             ServerMember server = ServerMember.of(member);
             if (server != null
                     && server.datacenter().equals(datacenter)
-                    && rule.refusal(server).isEmpty()) {
+                    && rule.rejectionReason(server).isEmpty()) {
                 servers.add(known(server));
             }
         }

@@ -47,7 +47,7 @@ public record ServerStats(Duration lastContact, long lastTerm, long lastIndex) {
     }
 
     /** Converts to the wire format. */
-    public dev.praetor.model.operator.RaftStats told() {
+    public dev.praetor.model.operator.RaftStats toWire() {
         String contact = lastContact.isNegative() ? NEVER : GoDuration.format(lastContact);
         return new dev.praetor.model.operator.RaftStats(contact.equals("0s") ? "0" : contact, lastTerm, lastIndex);
     }

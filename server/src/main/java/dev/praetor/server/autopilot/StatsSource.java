@@ -2,11 +2,11 @@ package dev.praetor.server.autopilot;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.operator.RaftStats;
+import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.StatusMethods;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.ServerLinks;
+import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.feature.FeatureGate;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.Nothing;
 import dev.praetor.server.route.PeerClient;
 import java.time.Duration;
 import java.util.List;
@@ -32,13 +32,13 @@ public interface StatsSource {
             ServerAddress address = links.servers().server(server.id());
             Reply<RaftStats> stats = address == null
                     ? Reply.failed(new IllegalStateException("server address is unknown"))
-                    : client.call(address, Methods.STATUS_RAFT_STATS, Nothing.INSTANCE, timeout);
+                    : client.call(address, StatusMethods.RAFT_STATS, Nothing.INSTANCE, timeout);
             return stats.map(reported -> new Report(ServerStats.of(reported), List.of()));
         };
     }
 
     /** Returns a source for a standalone server. Every request fails. */
-    static StatsSource nobody() {
+    static StatsSource noPeers() {
         return (server, timeout) -> Reply.failed(new IllegalStateException("a standalone server has no peers"));
     }
 

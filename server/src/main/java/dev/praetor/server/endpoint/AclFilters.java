@@ -15,7 +15,7 @@ import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.session.Session;
-import dev.praetor.server.auth.AclFilter;
+import dev.praetor.server.watch.AclFilter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,32 +30,33 @@ public final class AclFilters {
 
     public static final AclFilter<List<DirEntry>> KEYS = rows(
             List.of(Resource.KEY),
-            (rights, entry) ->
-                    rights.allows(Resource.KEY, Access.READ, entry.key().array()));
+            (permissions, entry) ->
+                    permissions.allows(Resource.KEY, Access.READ, entry.key().array()));
 
     public static final AclFilter<List<Session>> SESSIONS =
-            rows(List.of(Resource.SESSION), (rights, session) -> reads(rights, session));
+            rows(List.of(Resource.SESSION), (permissions, session) -> reads(permissions, session));
 
     public static final AclFilter<@Nullable Session> SESSION = new AclFilter<>(
-            List.of(Resource.SESSION), (rights, session) -> session == null || reads(rights, session) ? session : null);
+            List.of(Resource.SESSION),
+            (permissions, session) -> session == null || reads(permissions, session) ? session : null);
 
     public static final AclFilter<List<Node>> NODES =
-            rows(List.of(Resource.NODE), (rights, node) -> readsNode(rights, node.node()));
+            rows(List.of(Resource.NODE), (permissions, node) -> readsNode(permissions, node.node()));
 
     public static final AclFilter<List<Coordinate>> COORDINATES =
-            rows(List.of(Resource.NODE), (rights, coordinate) -> readsNode(rights, coordinate.node()));
+            rows(List.of(Resource.NODE), (permissions, coordinate) -> readsNode(permissions, coordinate.node()));
 
     private static final List<Resource> CATALOG = List.of(Resource.NODE, Resource.SERVICE);
 
     public static final AclFilter<List<ServiceNode>> INSTANCES =
-            rows(CATALOG, (rights, instance) -> reads(rights, instance.node(), instance.serviceName()));
+            rows(CATALOG, (permissions, instance) -> reads(permissions, instance.node(), instance.serviceName()));
 
     /** Service instances with their nodes and checks. */
     public static final AclFilter<List<CheckServiceNode>> HEALTHY_INSTANCES =
-            rows(CATALOG, (rights, instance) -> reads(rights, nodeOf(instance), serviceOf(instance)));
+            rows(CATALOG, (permissions, instance) -> reads(permissions, nodeOf(instance), serviceOf(instance)));
 
     public static final AclFilter<List<HealthCheck>> CHECKS =
-            rows(CATALOG, (rights, check) -> reads(rights, check.node(), check.serviceName()));
+            rows(CATALOG, (permissions, check) -> reads(permissions, check.node(), check.serviceName()));
 
     /** Service names with their tags. */
     public static final AclFilter<Map<String, List<String>>> SERVICE_NAMES =
@@ -78,24 +79,25 @@ public final class AclFilters {
     private AclFilters() {}
 
     private static <E> AclFilter<List<E>> rows(List<Resource> resources, BiPredicate<Authorizer, E> reads) {
-        return new AclFilter<>(resources, (rights, rows) -> Filters.keep(rows, row -> reads.test(rights, row)));
+        return new AclFilter<>(
+                resources, (permissions, rows) -> Filters.keep(rows, row -> reads.test(permissions, row)));
     }
 
-    private static boolean reads(Authorizer rights, Session session) {
-        return rights.allows(Resource.SESSION, Access.READ, session.node());
+    private static boolean reads(Authorizer permissions, Session session) {
+        return permissions.allows(Resource.SESSION, Access.READ, session.node());
     }
 
-    private static boolean readsNode(Authorizer rights, String node) {
-        return rights.allows(Resource.NODE, Access.READ, node);
+    private static boolean readsNode(Authorizer permissions, String node) {
+        return permissions.allows(Resource.NODE, Access.READ, node);
     }
 
     /** Node checks have an empty service name. */
-    private static boolean readsService(Authorizer rights, String service) {
-        return service.isEmpty() || rights.allows(Resource.SERVICE, Access.READ, service);
+    private static boolean readsService(Authorizer permissions, String service) {
+        return service.isEmpty() || permissions.allows(Resource.SERVICE, Access.READ, service);
     }
 
-    private static boolean reads(Authorizer rights, String node, String service) {
-        return readsNode(rights, node) && readsService(rights, service);
+    private static boolean reads(Authorizer permissions, String node, String service) {
+        return readsNode(permissions, node) && readsService(permissions, service);
     }
 
     private static String nodeOf(CheckServiceNode instance) {
@@ -106,49 +108,51 @@ public final class AclFilters {
         return instance.service() == null ? "" : instance.service().service();
     }
 
-    private static Map<String, List<String>> names(Authorizer rights, Map<String, List<String>> services) {
-        if (services.keySet().stream().allMatch(name -> readsService(rights, name))) {
+    private static Map<String, List<String>> names(Authorizer permissions, Map<String, List<String>> services) {
+        if (services.keySet().stream().allMatch(name -> readsService(permissions, name))) {
             return services;
         }
         Map<String, List<String>> visible = new LinkedHashMap<>(services);
-        visible.keySet().removeIf(name -> !readsService(rights, name));
+        visible.keySet().removeIf(name -> !readsService(permissions, name));
         return visible;
     }
 
-    private static @Nullable NodeServices nodeServices(Authorizer rights, @Nullable NodeServices found) {
+    private static @Nullable NodeServices nodeServices(Authorizer permissions, @Nullable NodeServices found) {
         if (found == null || found.node() == null) {
             return found;
         }
-        if (!readsNode(rights, found.node().node())) {
+        if (!readsNode(permissions, found.node().node())) {
             return null;
         }
         Map<String, NodeService> services = found.services();
-        if (services == null || services.values().stream().allMatch(each -> readsService(rights, each.service()))) {
+        if (services == null
+                || services.values().stream().allMatch(each -> readsService(permissions, each.service()))) {
             return found;
         }
         Map<String, NodeService> visible = new LinkedHashMap<>(services);
-        visible.values().removeIf(each -> !readsService(rights, each.service()));
+        visible.values().removeIf(each -> !readsService(permissions, each.service()));
         return new NodeServices(found.node(), visible);
     }
 
     @SuppressWarnings("ReferenceEquality") // an unfiltered list is the same instance
-    private static NodeServiceList nodeServiceList(Authorizer rights, NodeServiceList found) {
+    private static NodeServiceList nodeServiceList(Authorizer permissions, NodeServiceList found) {
         if (found.node() == null) {
             return found;
         }
-        if (!readsNode(rights, found.node().node())) {
+        if (!readsNode(permissions, found.node().node())) {
             return new NodeServiceList(null, null);
         }
         List<NodeService> services = found.services() == null
                 ? null
-                : Filters.keep(found.services(), each -> readsService(rights, each.service()));
+                : Filters.keep(found.services(), each -> readsService(permissions, each.service()));
         return services == found.services() ? found : new NodeServiceList(found.node(), services);
     }
 
-    private static List<NodeInfo> nodes(Authorizer rights, List<NodeInfo> nodes) {
-        List<NodeInfo> readable = Filters.keep(nodes, each -> readsNode(rights, each.node()));
-        List<NodeInfo> visible =
-                readable.stream().map(each -> withVisibleParts(rights, each)).toList();
+    private static List<NodeInfo> nodes(Authorizer permissions, List<NodeInfo> nodes) {
+        List<NodeInfo> readable = Filters.keep(nodes, each -> readsNode(permissions, each.node()));
+        List<NodeInfo> visible = readable.stream()
+                .map(each -> withVisibleParts(permissions, each))
+                .toList();
         return sameObjects(visible, nodes) ? nodes : visible;
     }
 
@@ -165,21 +169,21 @@ public final class AclFilters {
         return true;
     }
 
-    private static @Nullable NodeInfo node(Authorizer rights, @Nullable NodeInfo node) {
+    private static @Nullable NodeInfo node(Authorizer permissions, @Nullable NodeInfo node) {
         if (node == null) {
             return null;
         }
-        return readsNode(rights, node.node()) ? withVisibleParts(rights, node) : null;
+        return readsNode(permissions, node.node()) ? withVisibleParts(permissions, node) : null;
     }
 
     @SuppressWarnings("ReferenceEquality") // an unfiltered list is the same instance
-    private static NodeInfo withVisibleParts(Authorizer rights, NodeInfo node) {
+    private static NodeInfo withVisibleParts(Authorizer permissions, NodeInfo node) {
         List<NodeService> services = node.services() == null
                 ? null
-                : Filters.keep(node.services(), each -> readsService(rights, each.service()));
+                : Filters.keep(node.services(), each -> readsService(permissions, each.service()));
         List<HealthCheck> checks = node.checks() == null
                 ? null
-                : Filters.keep(node.checks(), each -> readsService(rights, each.serviceName()));
+                : Filters.keep(node.checks(), each -> readsService(permissions, each.serviceName()));
         return services == node.services() && checks == node.checks()
                 ? node
                 : NodeInfoBuilder.from(node).services(services).checks(checks).build();

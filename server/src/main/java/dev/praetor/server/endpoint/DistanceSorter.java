@@ -6,7 +6,7 @@ import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.coordinate.Coordinates;
 import dev.praetor.model.request.QuerySource;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.coordinate.CoordinateTables;
 import java.util.ArrayList;
@@ -40,27 +40,27 @@ public final class DistanceSorter {
             Function<R, @Nullable List<T>> list, Function<T, String> node, BiFunction<R, List<T>, R> with) {}
 
     /** Sorts a reply's rows. Returns them unchanged if there is no source node or it has no coordinate. */
-    public <R, T> Reply<RpcResponse<R>> first(Reply<RpcResponse<R>> reply, QuerySource source, Rows<R, T> rows) {
+    public <R, T> Reply<RpcResponse<R>> nearestFirst(Reply<RpcResponse<R>> reply, QuerySource source, Rows<R, T> rows) {
         if (source.node().isEmpty() || !source.datacenter().equals(datacenter)) {
             return reply;
         }
-        return reply.map(answer -> sorted(answer, source.node(), rows));
+        return reply.map(response -> sorted(response, source.node(), rows));
     }
 
     /** Sorts rows by distance from a node. Returns the same list if that node has no coordinate. */
-    public <T> List<T> first(List<T> rows, String from, Function<T, String> nodeOf) {
+    public <T> List<T> nearestFirst(List<T> rows, String from, Function<T, String> nodeOf) {
         StateSnapshot state = consensus.snapshot();
         List<Coordinate> origin = CoordinateTables.of(state, from);
         return origin.isEmpty() ? rows : sorted(rows, nodeOf, origin, state);
     }
 
-    private <R, T> RpcResponse<R> sorted(RpcResponse<R> answer, String from, Rows<R, T> rows) {
-        List<T> list = rows.list().apply(answer.value());
+    private <R, T> RpcResponse<R> sorted(RpcResponse<R> response, String from, Rows<R, T> rows) {
+        List<T> list = rows.list().apply(response.value());
         if (list == null || list.size() < 2) {
-            return answer;
+            return response;
         }
-        List<T> sorted = first(list, from, rows.node());
-        return isSame(sorted, list) ? answer : Answers.own(rows.with().apply(answer.value(), sorted));
+        List<T> sorted = nearestFirst(list, from, rows.node());
+        return isSame(sorted, list) ? response : Responses.unshared(rows.with().apply(response.value(), sorted));
     }
 
     @SuppressWarnings("ReferenceEquality") // an unsorted list is returned as the same instance
@@ -68,19 +68,19 @@ public final class DistanceSorter {
         return sorted == rows;
     }
 
-    private record Distant<T>(double distance, T row) {}
+    private record RowDistance<T>(double distance, T row) {}
 
     private static <T> List<T> sorted(
             List<T> list, Function<T, String> nodeOf, List<Coordinate> origin, StateSnapshot state) {
         Map<String, Double> known = new HashMap<>();
-        List<Distant<T>> distant = new ArrayList<>(list.size());
+        List<RowDistance<T>> distant = new ArrayList<>(list.size());
         for (T row : list) {
             double distance = known.computeIfAbsent(
                     nodeOf.apply(row), node -> distance(origin, CoordinateTables.of(state, node)));
-            distant.add(new Distant<>(distance, row));
+            distant.add(new RowDistance<>(distance, row));
         }
         distant.sort((left, right) -> Double.compare(left.distance(), right.distance()));
-        return distant.stream().map(Distant::row).toList();
+        return distant.stream().map(RowDistance::row).toList();
     }
 
     /** Returns the distance within the network segment that both nodes share. Matches Consul's observed behavior. */
@@ -91,10 +91,10 @@ public final class DistanceSorter {
         } else if (to.size() == 1) {
             segment = to.getFirst().segment();
         }
-        return Coordinates.distance(in(segment, from), in(segment, to));
+        return Coordinates.distance(inSegment(segment, from), inSegment(segment, to));
     }
 
-    private static @Nullable Coord in(String segment, List<Coordinate> coordinates) {
+    private static @Nullable Coord inSegment(String segment, List<Coordinate> coordinates) {
         for (Coordinate coordinate : coordinates) {
             if (coordinate.segment().equals(segment)) {
                 return coordinate.coord();

@@ -4,7 +4,7 @@ import dev.praetor.model.filter.Filter;
 import dev.praetor.model.filter.FilterException;
 import dev.praetor.model.filter.Selectors;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -50,8 +50,8 @@ public final class Filters {
     }
 
     /** Whether the metadata contains all wanted pairs. An empty value matches only an empty value (http-api.md 1.2). */
-    public static boolean hasMeta(@Nullable Map<String, String> meta, Map<String, String> wanted) {
-        for (Map.Entry<String, String> pair : wanted.entrySet()) {
+    public static boolean hasMeta(@Nullable Map<String, String> meta, Map<String, String> expected) {
+        for (Map.Entry<String, String> pair : expected.entrySet()) {
             if (meta == null || !pair.getValue().equals(meta.get(pair.getKey()))) {
                 return false;
             }
@@ -62,8 +62,8 @@ public final class Filters {
     /**
      * Whether all wanted tags are present, ignoring case (http-api.md row 73). The wanted tags come from {@link #tags}.
      */
-    public static boolean hasTags(@Nullable List<String> tags, List<String> wanted) {
-        for (String tag : wanted) {
+    public static boolean hasTags(@Nullable List<String> tags, List<String> expected) {
+        for (String tag : expected) {
             if (tags == null || tags.stream().noneMatch(tag::equalsIgnoreCase)) {
                 return false;
             }
@@ -72,8 +72,8 @@ public final class Filters {
     }
 
     /** Normalizes tags so that equivalent filters are equal. */
-    public static List<String> tags(List<String> wanted) {
-        return wanted.stream()
+    public static List<String> tags(List<String> expected) {
+        return expected.stream()
                 .map(tag -> tag.toLowerCase(Locale.ROOT))
                 .distinct()
                 .sorted()

@@ -4,7 +4,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.consensus.Submission;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.command.ApplyError;
@@ -44,7 +44,7 @@ public final class Proposals {
         }
         return consensus.apply(new Command(type, request), Consensus.ANY_TERM).map(submission -> switch (submission) {
             case Submission.Applied applied -> accepted(applied, errorPrefix);
-            case Submission.NotAccepted refused -> throw refusal(refused, errorPrefix);
+            case Submission.NotAccepted refused -> throw toException(refused, errorPrefix);
             case Submission.Unknown unknown -> throw new RpcException(errorPrefix + LOST);
         });
     }
@@ -57,7 +57,7 @@ public final class Proposals {
     }
 
     /** A leader rejects proposals when it is overloaded, and a retry would add to the load. */
-    private RuntimeException refusal(Submission.NotAccepted refused, String errorPrefix) {
+    private RuntimeException toException(Submission.NotAccepted refused, String errorPrefix) {
         if (consensus.leadership().leading()) {
             return new RpcException(errorPrefix + refused.reason());
         }

@@ -16,13 +16,13 @@ import dev.praetor.state.table.StateReader;
  *
  * <p>Every method throws {@link RpcException} if the permission is missing.
  */
-public record StoredPermissions(Permissions rights, StateReader state) {
+public record StoredPermissions(Permissions permissions, StateReader state) {
 
     private static final String CONNECT_PROXY = "connect-proxy";
 
     /** Requires a permission that is granted by node name, for both the given and the stored spelling. */
     public void requireOnNode(Resource resource, Access access, String name) {
-        rights.require(resource, access, name);
+        permissions.require(resource, access, name);
         Node stored = CatalogReads.node(state, name);
         if (stored != null) {
             requireOnStored(resource, access, stored.node());
@@ -31,11 +31,11 @@ public record StoredPermissions(Permissions rights, StateReader state) {
 
     /** Whether the token may write a node, in both the given and the stored spelling. */
     public boolean allowsNodeWrite(String name) {
-        if (!rights.allows(Resource.NODE, Access.WRITE, name)) {
+        if (!permissions.allows(Resource.NODE, Access.WRITE, name)) {
             return false;
         }
         Node stored = CatalogReads.node(state, name);
-        return stored == null || rights.allows(Resource.NODE, Access.WRITE, stored.node());
+        return stored == null || permissions.allows(Resource.NODE, Access.WRITE, stored.node());
     }
 
     /** Allows setting a node. Another node with the same ID would be removed, with its services. */
@@ -57,7 +57,7 @@ public record StoredPermissions(Permissions rights, StateReader state) {
 
     /** An instance of {@code DB} is returned to clients that look up {@code db}. */
     private void requireServiceName(String name) {
-        rights.require(Resource.SERVICE, Access.WRITE, name);
+        permissions.require(Resource.SERVICE, Access.WRITE, name);
         requireOnStored(Resource.SERVICE, Access.WRITE, CatalogReads.serviceSpelling(state, name));
     }
 
@@ -90,12 +90,12 @@ public record StoredPermissions(Permissions rights, StateReader state) {
 
     /** Requires a permission on a name from the state. The error shows the name only if the token may read it. */
     public void requireOnStored(Resource resource, Access access, String name) {
-        if (rights.allows(resource, access, name)) {
+        if (permissions.allows(resource, access, name)) {
             return;
         }
-        if (rights.allows(resource, Access.READ, name)) {
-            throw rights.refusal(resource, access, name);
+        if (permissions.allows(resource, Access.READ, name)) {
+            throw permissions.denied(resource, access, name);
         }
-        throw rights.refusalOnHidden(resource, access);
+        throw permissions.deniedOnHidden(resource, access);
     }
 }

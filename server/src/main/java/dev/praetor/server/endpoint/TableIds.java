@@ -12,7 +12,7 @@ public final class TableIds {
     private TableIds() {}
 
     /** Returns Consul's index error for an invalid ID, or {@code null} if the ID is valid. */
-    public static @Nullable String fault(String id) {
+    public static @Nullable String validationError(String id) {
         if (id.length() != LENGTH) {
             return "index error: UUID must be 36 characters";
         }

@@ -10,7 +10,7 @@ public final class Uuids {
     private Uuids() {}
 
     /** Returns Go's error message for an invalid UUID, or {@code null} if it is valid. */
-    public static @Nullable String fault(String id) {
+    public static @Nullable String validationError(String id) {
         if (id.length() != LENGTH) {
             return "uuid string is wrong length";
         }
@@ -33,6 +33,6 @@ public final class Uuids {
     }
 
     public static boolean isValid(String id) {
-        return fault(id) == null;
+        return validationError(id) == null;
     }
 }

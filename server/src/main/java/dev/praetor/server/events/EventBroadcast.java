@@ -1,7 +1,7 @@
 package dev.praetor.server.events;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 
 /** Broadcasts small messages to every agent in the datacenter, including this one. Thread-safe. */
 public interface EventBroadcast {

@@ -4,7 +4,7 @@ package dev.praetor.server.events;
 public final class EventNames {
 
     /** The prefix of all Consul message names. */
-    public static final String OWN = "consul:";
+    public static final String PREFIX = "consul:";
 
     /** The prefix of user event names. */
     public static final String USER_EVENT = "consul:event:";

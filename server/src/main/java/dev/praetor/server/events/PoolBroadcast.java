@@ -4,7 +4,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.Pool;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 
 /** Broadcasts over the LAN pool (wire-gossip.md section 9). Thread-safe. */
 public record PoolBroadcast(Pool lan) implements EventBroadcast {

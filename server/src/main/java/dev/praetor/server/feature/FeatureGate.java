@@ -10,7 +10,7 @@ import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.feature.SupportedFeatures;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.system.SystemStateModule;
@@ -95,7 +95,7 @@ public final class FeatureGate {
         if (used.containsAll(supported)) {
             return Reply.of(List.copyOf(used));
         }
-        return surveyor.survey().map(survey -> {
+        return surveyor.statsPoller().map(survey -> {
             NavigableSet<String> names = UsedFeatures.names(raft.snapshot());
             supported.stream().filter(survey::lists).forEach(names::add);
             return List.copyOf(names);
@@ -111,7 +111,7 @@ public final class FeatureGate {
         if (isOpen(feature) || isRecentlyListed(feature)) {
             return Reply.done();
         }
-        return surveyor.survey()
+        return surveyor.statsPoller()
                 .then(survey -> survey.lists(feature.name()) || isOpen(feature)
                         ? Reply.done()
                         : Reply.failed(new RpcException(survey.error(feature, nodeNames))));
@@ -172,7 +172,7 @@ public final class FeatureGate {
     }
 
     private Reply<Void> confirm(Feature feature) {
-        return surveyor.survey()
+        return surveyor.statsPoller()
                 .then(survey -> survey.confirms(feature.name()) || isOpen(feature)
                         ? Reply.done()
                         : Reply.failed(new RpcException(survey.error(feature, nodeNames))));
@@ -181,7 +181,7 @@ public final class FeatureGate {
     private Reply<Void> record(Feature feature, long term) {
         Command command = new Command(SystemStateModule.SYSTEM_METADATA, UsedFeatures.firstUse(feature));
         return raft.apply(command, term).then(submission -> {
-            String error = Submission.fault(new Outcome.Success<>(submission));
+            String error = Submission.error(new Outcome.Success<>(submission));
             if (!error.isEmpty()) {
                 return Reply.failed(new RpcException(error));
             }

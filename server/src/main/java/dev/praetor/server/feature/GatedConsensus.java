@@ -110,8 +110,8 @@ record GatedConsensus(Consensus raft, FeatureGate gate) implements Consensus {
     }
 
     @Override
-    public Duration leaderSilence() {
-        return raft.leaderSilence();
+    public Duration timeSinceLeaderContact() {
+        return raft.timeSinceLeaderContact();
     }
 
     @Override

@@ -1,10 +1,10 @@
 package dev.praetor.server.feature;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 
 /**
  * Rejects the methods of unlisted features. It checks before a request is forwarded to the leader, so that the error

@@ -3,6 +3,7 @@ package dev.praetor.server.feature;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.feature.SupportedFeatures;
 import dev.praetor.model.request.DCSpecificRequestCodec;
+import dev.praetor.protocol.FeatureMethods;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;

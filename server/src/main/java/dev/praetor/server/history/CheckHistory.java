@@ -40,7 +40,7 @@ public final class CheckHistory implements AutoCloseable {
     private long lastOnline;
 
     /** When the server came back from a long outage, or 0 if it has since caught up. */
-    private long cameBack;
+    private long reappeared;
 
     private boolean online;
     private boolean proposedHere;
@@ -77,7 +77,7 @@ public final class CheckHistory implements AutoCloseable {
         boolean now = !leadership.leaderId().isEmpty();
         long millis = clock.wallMillis();
         if (now && !online && millis - lastOnline > SHORT_ABSENCE) {
-            cameBack = millis;
+            reappeared = millis;
         }
         if (online) {
             lastOnline = millis;
@@ -112,10 +112,10 @@ public final class CheckHistory implements AutoCloseable {
         if (!online) {
             return false;
         }
-        if (cameBack != 0 && clock.wallMillis() - cameBack > CATCHING_UP) {
-            cameBack = 0;
+        if (reappeared != 0 && clock.wallMillis() - reappeared > CATCHING_UP) {
+            reappeared = 0;
         }
-        return cameBack == 0;
+        return reappeared == 0;
     }
 
     private void save() {
@@ -132,10 +132,10 @@ public final class CheckHistory implements AutoCloseable {
     public synchronized Since since(HealthCheck check, StateSnapshot state) {
         Long index = statuses.of(check);
         @Unsigned long latest = Math.max(check.raftIndex().modifyIndex(), state.floor());
-        Moment moment = times.of(index == null ? latest : index);
-        return moment == null
+        Moment instant = times.of(index == null ? latest : index);
+        return instant == null
                 ? new Since(clock.wallMillis(), false)
-                : new Since(moment.millis(), index != null && moment.exact());
+                : new Since(instant.millis(), index != null && instant.exact());
     }
 
     /** Writes the file. */

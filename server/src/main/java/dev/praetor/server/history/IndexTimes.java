@@ -71,12 +71,12 @@ final class IndexTimes {
         int from = Math.max(0, moments.size() - MAX_ENTRIES);
         boolean forgotten = from > 0;
         for (int at = from; at < moments.size(); at++) {
-            Moment moment = moments.get(at);
+            Moment instant = moments.get(at);
             Moment next = at + 1 < moments.size() ? moments.get(at + 1) : null;
-            if (next != null && now - moment.millis() > RETENTION) {
+            if (next != null && now - instant.millis() > RETENTION) {
                 forgotten = true;
-            } else if (next == null || !moment.isAsGoodAs(next.millis(), next.exact(), step(now - moment.millis()))) {
-                kept.add(moment);
+            } else if (next == null || !instant.isAsGoodAs(next.millis(), next.exact(), step(now - instant.millis()))) {
+                kept.add(instant);
             }
         }
         if (forgotten) {

@@ -29,15 +29,15 @@ public interface LeaderObserver {
     }
 
     /** Records the duration of a unit of work. */
-    void took(Work work, long tookNanos);
+    void recordDuration(Work work, long tookNanos);
 
     /**
      * Called when one kind of object has been replicated up to an index of the primary datacenter.
      *
      * @param kind the name used in metrics, such as {@code acl-policies}
      */
-    default void copied(String kind, @Unsigned long index) {}
+    default void replicated(String kind, @Unsigned long index) {}
 
     /** Called when replication of a kind failed in whole or in part. */
-    default void notCopied(String kind) {}
+    default void replicationFailed(String kind) {}
 }

@@ -25,11 +25,11 @@ public final class LeaderWrites {
      */
     public void write(long term, CommandType type, Record request, Logger log, String failure, Consumer<Boolean> done) {
         consensus.apply(new Command(type, request), term).whenDone(outcome -> {
-            String fault = Submission.fault(outcome);
-            if (!fault.isEmpty() && leadsIn(term)) {
-                log.atError().addKeyValue("error", fault).log(failure);
+            String error = Submission.error(outcome);
+            if (!error.isEmpty() && leadsIn(term)) {
+                log.atError().addKeyValue("error", error).log(failure);
             }
-            done.accept(fault.isEmpty());
+            done.accept(error.isEmpty());
         });
     }
 

@@ -7,11 +7,11 @@ import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.catalog.Weights;
 import dev.praetor.model.request.DeregisterRequest;
-import dev.praetor.model.request.RegisterRequest;
-import dev.praetor.model.request.RegisterRequestBuilder;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
@@ -62,8 +62,8 @@ record MemberEntry(
         meta.put("serf_protocol_max", Integer.toString(member.versions().protocolMax()));
         meta.put("serf_protocol_min", Integer.toString(member.versions().protocolMin()));
         meta.put("version", server.build());
-        copy(member, "grpc_port", meta);
-        copy(member, "grpc_tls_port", meta);
+        copyTag(member, "grpc_port", meta);
+        copyTag(member, "grpc_tls_port", meta);
         return new NodeServiceBuilder()
                 .id(CONSUL)
                 .service(CONSUL)
@@ -73,7 +73,7 @@ record MemberEntry(
                 .build();
     }
 
-    private static void copy(Member member, String tag, Map<String, String> meta) {
+    private static void copyTag(Member member, String tag, Map<String, String> meta) {
         if (!member.tag(tag).isEmpty()) {
             meta.put(tag, member.tag(tag));
         }
@@ -124,8 +124,8 @@ record MemberEntry(
     }
 
     /** Returns a request that removes the {@code consul} service from the node. */
-    DeregisterRequest notAServer() {
-        return new DeregisterRequest(datacenter, node, CONSUL, "", "", Answers.NO_TOKEN);
+    DeregisterRequest deregisterServerService() {
+        return new DeregisterRequest(datacenter, node, CONSUL, "", "", Responses.NO_TOKEN);
     }
 
     /** Returns whether the node is in the catalog. */

@@ -14,14 +14,15 @@ import dev.praetor.gossip.UserEvent;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.request.DeregisterRequest;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.leader.LeaderObserver.Work;
-import dev.praetor.server.members.PraetorMark;
+import dev.praetor.server.members.PraetorTag;
 import dev.praetor.server.members.ServerMember;
+import dev.praetor.server.members.ServerRule;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ListChecksInState;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.Names;
 import java.time.Duration;
 import java.util.HashMap;
@@ -42,7 +43,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>State is owned by the leader's executor.
  */
-public final class MemberReconciler implements LeaderDuty, PoolListener {
+public final class MemberReconciler implements LeaderTask, PoolListener {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -155,7 +156,7 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
         if (!leading) {
             return;
         }
-        long began = clock.nanoTime();
+        long started = clock.nanoTime();
         long inTerm = term;
         consensus
                 .readIndex()
@@ -163,7 +164,7 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
                     if (!leading || term != inTerm || !consensus.leadership().leading()) {
                         return;
                     }
-                    observer.took(Work.BARRIER, clock.nanoTime() - began);
+                    observer.recordDuration(Work.BARRIER, clock.nanoTime() - started);
                     if (outcome instanceof Outcome.Failure<Void>(Throwable cause)) {
                         LOG.atError()
                                 .addKeyValue("error", String.valueOf(cause.getMessage()))
@@ -177,7 +178,7 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
     }
 
     private void reconcileAll() {
-        long began = clock.nanoTime();
+        long started = clock.nanoTime();
         Set<String> names = new HashSet<>();
         for (Member member : lan.members()) {
             names.add(Names.lower(member.name()));
@@ -187,7 +188,7 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
             considerNonMembers(names);
         }
         mayKnowAll = true;
-        observer.took(Work.RECONCILE, clock.nanoTime() - began);
+        observer.recordDuration(Work.RECONCILE, clock.nanoTime() - started);
     }
 
     private void considerNonMembers(Set<String> members) {
@@ -207,13 +208,13 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
             return;
         }
         busy.put(key, false);
-        long began = clock.nanoTime();
+        long started = clock.nanoTime();
         long inTerm = term;
         Consumer<Boolean> finished = done -> executor.execute(() -> {
             if (!leading || term != inTerm) {
                 return;
             }
-            observer.took(Work.RECONCILE_MEMBER, clock.nanoTime() - began);
+            observer.recordDuration(Work.RECONCILE_MEMBER, clock.nanoTime() - started);
             boolean again = Boolean.TRUE.equals(busy.remove(key));
             if (again) {
                 consider(name);
@@ -246,7 +247,7 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
         boolean ours = member.tag("dc").equals(datacenter)
                 && (server != null || member.tag("role").equals("node"));
         if (!ours) {
-            if (!PraetorMark.isOn(member)) {
+            if (!PraetorTag.isSet(member)) {
                 LOG.atWarn().addKeyValue("member", member.name()).log("skipping reconcile of node");
             }
             done.accept(true);
@@ -288,7 +289,13 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
             return;
         }
         log("member is no longer a server, deregistering its consul service", client.name());
-        writes.write(term, MessageType.DEREGISTER, entry.notAServer(), LOG, FAILURE, applied -> executor.execute(then));
+        writes.write(
+                term,
+                MessageType.DEREGISTER,
+                entry.deregisterServerService(),
+                LOG,
+                FAILURE,
+                applied -> executor.execute(then));
     }
 
     private void register(Member member, @Nullable ServerMember server, Consumer<Boolean> done) {
@@ -407,7 +414,7 @@ public final class MemberReconciler implements LeaderDuty, PoolListener {
                 .addKeyValue("partition", "default")
                 .addKeyValue("reason", reason)
                 .log("deregistering member");
-        DeregisterRequest request = new DeregisterRequest(datacenter, name, "", "", "", Answers.NO_TOKEN);
+        DeregisterRequest request = new DeregisterRequest(datacenter, name, "", "", "", Responses.NO_TOKEN);
         writes.write(term, MessageType.DEREGISTER, request, LOG, FAILURE, applied -> done.accept(true));
     }
 }

@@ -8,6 +8,7 @@ import dev.praetor.gossip.Pool;
 import dev.praetor.server.feature.MissingFeaturesException;
 import dev.praetor.server.members.RaftClusters;
 import dev.praetor.server.members.ServerMember;
+import dev.praetor.server.members.ServerRule;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,11 +49,11 @@ final class RaftPeers {
             done.accept(true);
             return;
         }
-        String refusal = RaftClusters.differ(lan.self(), server.member())
+        String rejection = RaftClusters.differ(lan.self(), server.member())
                 ? "it belongs to a different Raft cluster"
-                : rule.refusal(server);
-        if (!refusal.isEmpty()) {
-            logRejected(server, refusal);
+                : rule.rejectionReason(server);
+        if (!rejection.isEmpty()) {
+            logRejected(server, rejection);
             done.accept(true);
             return;
         }

@@ -2,8 +2,8 @@ package dev.praetor.server.leader;
 
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.request.RestoreRequest;
-import dev.praetor.state.command.MessageType;
-import dev.praetor.state.snapshot.Staging;
+import dev.praetor.state.Staging;
+import dev.praetor.state.modules.MessageType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * Aborts a snapshot restore that a previous leader did not finish. The client has already received an error, and the
  * staged data would otherwise stay in every server's memory.
  */
-public final class StaleRestore implements LeaderDuty {
+public final class StaleRestore implements LeaderTask {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.snapshot");
 

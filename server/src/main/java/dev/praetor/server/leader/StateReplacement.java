@@ -8,16 +8,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateReplacement {
 
-    private volatile @Nullable LeaderDuties duties;
+    private volatile @Nullable LeaderTasks tasks;
 
     /** Sets the tasks to notify. */
-    public void attach(LeaderDuties target) {
-        duties = target;
+    public void attach(LeaderTasks target) {
+        tasks = target;
     }
 
     /** Reports that the state was replaced. */
-    public void happened() {
-        LeaderDuties target = duties;
+    public void onReplaced() {
+        LeaderTasks target = tasks;
         if (target != null) {
             target.stateReplaced();
         }

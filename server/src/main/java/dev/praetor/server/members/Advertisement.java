@@ -36,10 +36,10 @@ public final class Advertisement implements PoolListener {
         List<Member> members();
 
         /** Sets the server's tags in the LAN pool. */
-        void local(Map<String, String> tags);
+        void setLanTags(Map<String, String> tags);
 
         /** Joins or leaves the WAN pool. */
-        void wide(boolean present);
+        void setWanPresence(boolean present);
     }
 
     private final String datacenter;
@@ -57,14 +57,14 @@ public final class Advertisement implements PoolListener {
      */
     public Advertisement(String datacenter, Map<String, String> tags, Stage pools, boolean joins) {
         this.datacenter = datacenter;
-        this.tags = PraetorMark.on(tags);
+        this.tags = PraetorTag.addTo(tags);
         this.pools = pools;
         this.advertised = !joins;
         this.joinAttempted = !joins;
     }
 
     /** Returns the current LAN tags, which the pool starts with. */
-    public synchronized Map<String, String> first() {
+    public synchronized Map<String, String> currentTags() {
         return advertised ? tags : reserved(tags);
     }
 
@@ -85,7 +85,7 @@ public final class Advertisement implements PoolListener {
         Map<String, String> changed = new TreeMap<>(tags);
         changed.put(RaftClusters.TAG, id);
         tags = changed;
-        pools.local(first());
+        pools.setLanTags(currentTags());
     }
 
     /** Skips client events where possible, since they are the majority in a large pool. */
@@ -115,14 +115,14 @@ public final class Advertisement implements PoolListener {
         }
         advertise(noForeignServers && joinAttempted);
         if (noForeignServers != hadNoForeignServers) {
-            pools.wide(noForeignServers);
+            pools.setWanPresence(noForeignServers);
         }
     }
 
     private void advertise(boolean enabled) {
         if (enabled != advertised) {
             advertised = enabled;
-            pools.local(first());
+            pools.setLanTags(currentTags());
         }
     }
 

@@ -22,7 +22,7 @@ public final class ForeignServers {
             if (server != null
                     && server.datacenter().equals(datacenter)
                     && server.status() != MemberStatus.LEFT
-                    && !PraetorMark.isOn(member)) {
+                    && !PraetorTag.isSet(member)) {
                 foreign.add(server);
             }
         }

@@ -25,7 +25,7 @@ public record LanRule(String datacenter, String nodeName, String nodeId) impleme
     private static final int[] UNIQUE_IDS = {0, 8, 5};
 
     @Override
-    public @Nullable String refuse(List<Member> members) {
+    public @Nullable String reject(List<Member> members) {
         Map<String, String> names = new HashMap<>();
         for (Member member : members) {
             String reason = duplicateId(member, names);

@@ -6,7 +6,7 @@ import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.ServerLinks;
+import dev.praetor.server.cluster.ServerLinks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
     public void member(MemberEvent event) {
         if (event.member().tag("role").equals(ServerMember.ROLE)
                 || isKnown(event.member().name())) {
-            look();
+            refresh();
         }
     }
 
@@ -46,7 +46,7 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
     }
 
     /** Rebuilds the map from the pool. Call this after opening the pool, before the first event arrives. */
-    public void look() {
+    public void refresh() {
         Map<String, ServerMember> found = new HashMap<>();
         for (Member member : members.get()) {
             ServerMember server = ServerMember.of(member);

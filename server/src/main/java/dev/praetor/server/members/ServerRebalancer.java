@@ -4,9 +4,9 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.TestSpeedup;
 import dev.praetor.base.time.Timers;
+import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.StatusMethods;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.Nothing;
 import dev.praetor.server.route.PeerClient;
 import java.time.Duration;
 import java.util.Iterator;
@@ -41,7 +41,7 @@ public final class ServerRebalancer implements AutoCloseable {
         void prefer(ServerAddress server);
 
         /** Called when no server responded. */
-        void fellSilent();
+        void noneResponded();
     }
 
     private final Supplier<List<? extends Servers>> groups;
@@ -52,7 +52,7 @@ public final class ServerRebalancer implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Does nothing until {@link #begin} is called.
+     * Does nothing until {@link #start} is called.
      *
      * @param groups supplies the groups for each round; one server is selected from each
      */
@@ -65,7 +65,7 @@ public final class ServerRebalancer implements AutoCloseable {
     }
 
     /** Schedules the first round, one period from now. */
-    public void begin() {
+    public void start() {
         timers.schedule(TestSpeedup.shorten(PERIOD.plusNanos(random.nextLong(JITTER.toNanos()))), this::round);
     }
 
@@ -75,7 +75,7 @@ public final class ServerRebalancer implements AutoCloseable {
             Tasks.run(
                     "rebalance",
                     () -> groups.get().forEach(servers -> Tasks.run("rebalance", () -> tryAll(servers, round))));
-            begin();
+            start();
         }
     }
 
@@ -91,12 +91,12 @@ public final class ServerRebalancer implements AutoCloseable {
             return;
         }
         if (!candidates.hasNext()) {
-            servers.fellSilent();
+            servers.noneResponded();
             timers.schedule(RETRY_DELAY, () -> tryAll(servers, round));
             return;
         }
         ServerAddress candidate = candidates.next();
-        client.call(candidate, Methods.STATUS_PING, Nothing.INSTANCE, PING).whenDone(outcome -> {
+        client.call(candidate, StatusMethods.PING, Nothing.INSTANCE, PING).whenDone(outcome -> {
             if (outcome instanceof Outcome.Success<Nothing>) {
                 servers.prefer(candidate);
             } else {

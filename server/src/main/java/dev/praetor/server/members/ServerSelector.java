@@ -1,7 +1,7 @@
 package dev.praetor.server.members;
 
+import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.route.RpcException;
 import dev.praetor.server.route.ServerClient;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -86,7 +86,7 @@ public final class ServerSelector implements ServerClient.Destination, ServerReb
 
     /** Does nothing: regular RPCs detect when a server recovers. */
     @Override
-    public void fellSilent() {}
+    public void noneResponded() {}
 
     @Override
     public void failed(ServerAddress server, String method, String reason) {

@@ -4,8 +4,8 @@ import dev.praetor.base.Version;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
-import dev.praetor.server.Pools;
-import dev.praetor.server.ServerSettings;
+import dev.praetor.server.cluster.Pools;
+import dev.praetor.server.settings.ServerSettings;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.TreeMap;
@@ -86,7 +86,7 @@ public record ServerTags(
     }
 
     /** Returns the pools of a standalone server without a network. */
-    public static Pools alone(ServerSettings settings) {
+    public static Pools standalone(ServerSettings settings) {
         ServerTags tags = new ServerTags(
                 settings.datacenter(),
                 settings.nodeId(),
@@ -99,8 +99,8 @@ public record ServerTags(
                 settings.acl().enabled(),
                 false);
         InetSocketAddress address = new InetSocketAddress(GoAddress.of(settings.address()), 0);
-        return Pools.alone(
-                member(settings.nodeName(), address, PraetorMark.on(tags.lan())),
+        return Pools.standalone(
+                member(settings.nodeName(), address, PraetorTag.addTo(tags.lan())),
                 member(settings.nodeName() + "." + settings.datacenter(), address, tags.wan()));
     }
 }

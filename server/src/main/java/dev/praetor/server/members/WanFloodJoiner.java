@@ -102,7 +102,7 @@ public final class WanFloodJoiner implements PoolListener, AutoCloseable {
             if (server == null
                     || server.status() != MemberStatus.ALIVE
                     || !server.datacenter().equals(datacenter)
-                    || !PraetorMark.isOn(member)
+                    || !PraetorTag.isSet(member)
                     || known.contains(server.name())
                     || server.wanJoinPort() <= 0) {
                 continue;

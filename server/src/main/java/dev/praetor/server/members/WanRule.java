@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public record WanRule() implements AdmissionRule {
 
     @Override
-    public @Nullable String refuse(List<Member> members) {
+    public @Nullable String reject(List<Member> members) {
         for (Member member : members) {
             if (ServerMember.of(member) == null) {
                 return "Member '" + member.name() + "' is not a server";

@@ -1,9 +1,9 @@
 package dev.praetor.server.module;
 
-import dev.praetor.server.leader.LeaderDuty;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.leader.LeaderTask;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
@@ -29,7 +29,7 @@ public interface ModuleRegistry {
      * @param name identifies the task in the log and in the metric {@code task.failed}
      * @param factory creates the task from the executor that it must use; an exception on that executor restarts it
      */
-    <T extends LeaderDuty> T leaderTask(String name, Function<Executor, T> factory);
+    <T extends LeaderTask> T leaderTask(String name, Function<Executor, T> factory);
 
     /** Runs an action once all modules are registered, before any leader task starts. */
     void onStart(Runnable action);

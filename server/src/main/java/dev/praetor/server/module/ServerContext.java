@@ -3,15 +3,14 @@ package dev.praetor.server.module;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
-import dev.praetor.server.Pools;
-import dev.praetor.server.ServerSettings;
-import dev.praetor.server.ServerTools;
 import dev.praetor.server.auth.TokenResolver;
+import dev.praetor.server.cluster.Pools;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.events.EventBroadcast;
 import dev.praetor.server.feature.FeatureGate;
 import dev.praetor.server.replication.Replication;
 import dev.praetor.server.route.DatacenterCalls;
+import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.watch.Watches;
 import java.util.function.UnaryOperator;
 
@@ -45,7 +44,7 @@ public record ServerContext(
     }
 
     public boolean isPrimaryDatacenter() {
-        return settings.primary().isHere();
+        return settings.primary().isPrimary();
     }
 
     public Clock clock() {

@@ -8,14 +8,14 @@ import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
 import dev.praetor.model.request.DCSpecificRequestCodec;
+import dev.praetor.protocol.StatusMethods;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.Pools;
-import dev.praetor.server.ServerLinks;
-import dev.praetor.server.ServerSettings;
-import dev.praetor.server.leader.ServerRule;
+import dev.praetor.server.cluster.Pools;
+import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.members.ServerMember;
-import dev.praetor.server.route.Methods;
+import dev.praetor.server.members.ServerRule;
 import dev.praetor.server.route.PeerClient;
+import dev.praetor.server.settings.ServerSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +34,7 @@ public final class Bootstrap implements PoolListener {
     private final BootstrapExpect expect;
 
     /**
-     * The first check happens on {@link #look} or a member event.
+     * The first check happens on {@link #check} or a member event.
      *
      * @param rule decides which servers may be Raft peers
      * @param executor runs one task at a time
@@ -55,13 +55,13 @@ public final class Bootstrap implements PoolListener {
                 settings.nodeId(),
                 this::candidates,
                 new ConsensusLog(consensus),
-                server -> client.call(server, Methods.STATUS_PEERS, DCSpecificRequestCodec.ZERO, RPC_TIMEOUT),
+                server -> client.call(server, StatusMethods.PEERS, DCSpecificRequestCodec.ZERO, RPC_TIMEOUT),
                 timers,
                 executor);
     }
 
     /** Checks whether the expected servers are present. */
-    public void look() {
+    public void check() {
         expect.check();
     }
 
@@ -88,7 +88,7 @@ public final class Bootstrap implements PoolListener {
                 new ServerAddress(server.datacenter(), server.name(), server.address(), server.tls()),
                 server.bootstrap(),
                 server.expect(),
-                rule.refusal(server).isEmpty());
+                rule.rejectionReason(server).isEmpty());
     }
 
     /** Adapts the Raft node for bootstrapping. */

@@ -1,6 +1,7 @@
 package dev.praetor.server.replication;
 
-import dev.praetor.server.leader.LeaderDuty;
+import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.server.settings.PrimarySettings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ public final class AclReplication {
     private AclReplication() {}
 
     /** Returns the replication tasks, all running on the executor in {@code tools}. */
-    static List<LeaderDuty> duties(ReplicationTools tools, AclReplicationTracker status) {
+    static List<LeaderTask> tasks(ReplicationTools tools, AclReplicationTracker status) {
         return factories(tools, status).values().stream()
                 .map(factory -> factory.apply(tools.executor()))
                 .toList();
@@ -25,32 +26,33 @@ public final class AclReplication {
     /**
      * Returns factories for the tasks by name, each taking the executor to run on. Empty in the primary datacenter.
      */
-    public static Map<String, Function<Executor, LeaderDuty>> factories(
+    public static Map<String, Function<Executor, LeaderTask>> factories(
             ReplicationTools tools, AclReplicationTracker status) {
         PrimarySettings settings = tools.settings();
-        Map<String, Function<Executor, LeaderDuty>> duties = new LinkedHashMap<>();
-        if (settings.isHere()) {
-            return duties;
+        Map<String, Function<Executor, LeaderTask>> tasks = new LinkedHashMap<>();
+        if (settings.isPrimary()) {
+            return tasks;
         }
-        duties.put("acl_replication_status", _ -> status);
-        duties.put(
+        tasks.put("acl_replication_status", _ -> status);
+        tasks.put(
                 "acl_policy_replication",
-                executor ->
-                        replicator(new ReplicatedPolicies(settings.name()), tools.on(executor), status.ofPolicies()));
-        duties.put(
+                executor -> replicator(
+                        new ReplicatedPolicies(settings.name()), tools.withExecutor(executor), status.ofPolicies()));
+        tasks.put(
                 "acl_role_replication",
-                executor -> replicator(new ReplicatedRoles(settings.name()), tools.on(executor), status.ofRoles()));
-        if (settings.copiesTokens()) {
-            duties.put(
+                executor -> replicator(
+                        new ReplicatedRoles(settings.name()), tools.withExecutor(executor), status.ofRoles()));
+        if (settings.replicatesTokens()) {
+            tasks.put(
                     "acl_token_replication",
-                    executor ->
-                            replicator(new ReplicatedTokens(settings.name()), tools.on(executor), status.ofTokens()));
+                    executor -> replicator(
+                            new ReplicatedTokens(settings.name()), tools.withExecutor(executor), status.ofTokens()));
         }
-        return duties;
+        return tasks;
     }
 
-    private static <S, R> LeaderDuty replicator(
+    private static <S, R> LeaderTask replicator(
             ReplicatedKind<S, R> copied, ReplicationTools tools, RoundObserver observer) {
-        return new Replicator<>(copied, tools, true, Pace::ofAccessControl, observer);
+        return new Replicator<>(copied, tools, true, Pacing::forAcls, observer);
     }
 }

@@ -4,7 +4,8 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.model.acl.ACLReplicationStatus;
 import dev.praetor.model.acl.ACLReplicationStatusBuilder;
 import dev.praetor.model.acl.ACLReplicationStatusCodec;
-import dev.praetor.server.leader.LeaderDuty;
+import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.server.settings.PrimarySettings;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.function.BiFunction;
@@ -14,7 +15,7 @@ import java.util.function.UnaryOperator;
  * The status of ACL replication on this server (http-api.md row 4). Written on the leader's executor and read by any
  * thread.
  */
-public final class AclReplicationTracker implements LeaderDuty {
+public final class AclReplicationTracker implements LeaderTask {
 
     private final PrimarySettings settings;
     private final Clock clock;
@@ -26,7 +27,7 @@ public final class AclReplicationTracker implements LeaderDuty {
     }
 
     /** Returns the current status, which is all zeros if replication has never run. */
-    public ACLReplicationStatus now() {
+    public ACLReplicationStatus status() {
         return status;
     }
 
@@ -35,7 +36,7 @@ public final class AclReplicationTracker implements LeaderDuty {
         change(now -> now.enabled(true)
                 .running(true)
                 .sourceDatacenter(settings.name())
-                .replicationType(settings.copiesTokens() ? "tokens" : "policies"));
+                .replicationType(settings.replicatesTokens() ? "tokens" : "policies"));
     }
 
     @Override

@@ -29,7 +29,7 @@ final class AclRows {
     }
 
     /** Returns the keys of existing rows whose names conflict with the rows to be written. */
-    static <R> List<String> namesakes(
+    static <R> List<String> nameConflicts(
             StateSnapshot state,
             Table<R> table,
             Index<R> byName,

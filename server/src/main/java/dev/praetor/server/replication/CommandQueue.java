@@ -6,7 +6,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.state.command.Command;
 import java.time.Duration;
 import java.util.List;
@@ -64,11 +64,11 @@ final class CommandQueue {
     private Reply<Void> applied(Command command, long term) {
         PendingReply<Void> applied = new PendingReply<>();
         consensus.apply(command, term).whenDone(outcome -> {
-            String fault = Submission.fault(outcome);
-            if (fault.isEmpty()) {
+            String error = Submission.error(outcome);
+            if (error.isEmpty()) {
                 applied.complete(Outcome.done());
             } else {
-                applied.fail(new RpcException(fault));
+                applied.fail(new RpcException(error));
             }
         });
         return applied;

@@ -8,15 +8,15 @@ import dev.praetor.model.federation.FederationStateRequest;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.leader.LeaderDuty;
+import dev.praetor.protocol.FederationMethods;
+import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.LeaderWrites;
-import dev.praetor.server.route.FederationMethods;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.MeshGateways;
-import dev.praetor.state.command.MessageType;
 import dev.praetor.state.federation.FederationTables;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.Table;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * Reports this datacenter's mesh gateways to the primary datacenter whenever they change. The primary also prunes the
  * states of departed datacenters once an hour (semantics.md 13.4). State is owned by the leader's executor.
  */
-final class FederationStateSync implements LeaderDuty {
+final class FederationStateSync implements LeaderTask {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
     private static final Duration SYNC_INTERVAL = Duration.ofSeconds(2);
@@ -47,7 +47,7 @@ final class FederationStateSync implements LeaderDuty {
 
     private long term;
     private long removedNanos;
-    private Pace pace;
+    private Pacing pace;
 
     /** The index of the latest change that was processed. */
     private @Unsigned long seen;
@@ -62,7 +62,7 @@ final class FederationStateSync implements LeaderDuty {
         this.tools = tools;
         this.others = others;
         this.writes = new LeaderWrites(tools.consensus());
-        this.pace = Pace.ofOthers(tools.clock().nanoTime());
+        this.pace = Pacing.standard(tools.clock().nanoTime());
     }
 
     @Override
@@ -70,7 +70,7 @@ final class FederationStateSync implements LeaderDuty {
         generation++;
         term = newTerm;
         removedNanos = tools.clock().nanoTime();
-        pace = Pace.ofOthers(removedNanos);
+        pace = Pacing.standard(removedNanos);
         seen = 0;
         reported = null;
         sync();
@@ -78,7 +78,7 @@ final class FederationStateSync implements LeaderDuty {
 
     private void sync() {
         StateSnapshot state = tools.consensus().snapshot();
-        if (tools.settings().isHere() && tools.clock().nanoTime() - removedNanos >= PRUNE_INTERVAL.toNanos()) {
+        if (tools.settings().isPrimary() && tools.clock().nanoTime() - removedNanos >= PRUNE_INTERVAL.toNanos()) {
             removedNanos = tools.clock().nanoTime();
             removeUnknown(state);
         }
@@ -90,7 +90,7 @@ final class FederationStateSync implements LeaderDuty {
         List<CheckServiceNode> gateways = MeshGateways.in(state);
         FederationState copy = state.table(FederationTables.STATES)
                 .rows()
-                .get(FederationTables.key(tools.settings().own()));
+                .get(FederationTables.key(tools.settings().localDatacenter()));
         // The primary may return the gateways in a different representation, so compare with both the sent and the
         // replicated version.
         boolean known = copy != null
@@ -117,13 +117,13 @@ final class FederationStateSync implements LeaderDuty {
 
     private void report(List<CheckServiceNode> gateways, @Unsigned long newest) {
         FederationState own = new FederationState(
-                tools.settings().own(),
+                tools.settings().localDatacenter(),
                 gateways.isEmpty() ? null : gateways,
                 Instant.ofEpochMilli(tools.clock().wallMillis()),
                 0,
                 NO_INDEX);
         long mine = generation;
-        if (tools.settings().isHere()) {
+        if (tools.settings().isPrimary()) {
             write(FederationStateRequest.UPSERT, own, applied -> done(mine, applied, gateways, newest));
             return;
         }
@@ -149,7 +149,7 @@ final class FederationStateSync implements LeaderDuty {
         writes.write(
                 term,
                 MessageType.FEDERATION_STATE,
-                new FederationStateRequest(tools.settings().own(), operation, state, Answers.NO_TOKEN),
+                new FederationStateRequest(tools.settings().localDatacenter(), operation, state, Responses.NO_TOKEN),
                 LOG,
                 "error performing anti-entropy sync of federation state",
                 done);
@@ -172,7 +172,7 @@ final class FederationStateSync implements LeaderDuty {
     private void removeUnknown(StateSnapshot state) {
         List<String> known = others.get();
         for (FederationState each : AclRows.all(state, FederationTables.STATES)) {
-            if (!each.datacenter().equals(tools.settings().own()) && !known.contains(each.datacenter())) {
+            if (!each.datacenter().equals(tools.settings().localDatacenter()) && !known.contains(each.datacenter())) {
                 LOG.atInfo().addKeyValue("datacenter", each.datacenter()).log("pruning stale federation state");
                 write(FederationStateRequest.DELETE, each, applied -> {});
             }

@@ -1,32 +1,33 @@
 package dev.praetor.server.replication;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.PrimaryForwarding;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.PrimaryForwarding;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.server.settings.PrimarySettings;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Redirects requests that only the primary datacenter can handle by rewriting their datacenter. Thread-safe.
  *
  * @param next routes a request to the datacenter it names
- * @param accessControl whether ACLs are enabled
+ * @param aclsEnabled whether ACLs are enabled
  */
-public record PrimaryRouter(Router next, PrimarySettings settings, boolean accessControl) implements Router {
+public record PrimaryRouter(Router next, PrimarySettings settings, boolean aclsEnabled) implements Router {
 
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-        return next.call(method, placed(method.routing().primary(), request), caller);
+        return next.call(method, redirect(method.routing().primary(), request), caller);
     }
 
-    private <Q> Q placed(@Nullable PrimaryForwarding<Q> part, Q request) {
+    private <Q> Q redirect(@Nullable PrimaryForwarding<Q> part, Q request) {
         if (part == null
-                || settings.isHere() && !part.keeps()
-                || !part.condition().holds(request, accessControl, settings.hasTokens())) {
+                || settings.isPrimary() && !part.appliesInPrimary()
+                || !part.condition().matches(request, aclsEnabled, settings.hasTokens())) {
             return request;
         }
-        return part.moved().apply(request, settings.name());
+        return part.withDatacenter().apply(request, settings.name());
     }
 }

@@ -7,13 +7,13 @@ import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.ConfigMethods;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.ConfigMethods;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
 import dev.praetor.state.config.ConfigTables;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.Names;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
@@ -44,9 +44,9 @@ record ReplicatedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
             EntryKind.SERVICE_SPLITTER,
             EntryKind.SERVICE_ROUTER);
 
-    private static final Comparator<ConfigEntry> ORDER = Comparator.comparingInt(ReplicatedConfigEntries::place);
+    private static final Comparator<ConfigEntry> ORDER = Comparator.comparingInt(ReplicatedConfigEntries::writeOrder);
 
-    private static int place(ConfigEntry entry) {
+    private static int writeOrder(ConfigEntry entry) {
         int place = FIRST.indexOf(EntryKind.of(entry));
         return place < 0 ? FIRST.size() : place;
     }
@@ -64,11 +64,11 @@ record ReplicatedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
     @Override
     public Reply<Listing<ConfigEntry>> list(Primary primary, QueryOptions options) {
         return primary.call(ConfigMethods.LIST_ALL, new ConfigEntryListAllRequest(KINDS, datacenter, options))
-                .map(answer -> {
-                    if (answer.meta().resultsFilteredByAcls()) {
+                .map(response -> {
+                    if (response.meta().resultsFilteredByAcls()) {
                         throw new RpcException("the replication token lacks permission to read all config entries");
                     }
-                    return new Listing<>(answer.entries(), answer.meta().index());
+                    return new Listing<>(response.entries(), response.meta().index());
                 });
     }
 
@@ -95,12 +95,12 @@ record ReplicatedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
     }
 
     @Override
-    public List<Entry> here(StateSnapshot now) {
+    public List<Entry> localEntries(StateSnapshot now) {
         return replicas(now).stream().map(this::entry).toList();
     }
 
     @Override
-    public Reply<List<ConfigEntry>> whole(Primary primary, List<ConfigEntry> listed, QueryOptions options) {
+    public Reply<List<ConfigEntry>> fetch(Primary primary, List<ConfigEntry> listed, QueryOptions options) {
         return Reply.of(listed);
     }
 
@@ -124,11 +124,11 @@ record ReplicatedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
 
     /** Each command holds a single, usually small, entry. */
     @Override
-    public int atOnce() {
+    public int maxInFlight() {
         return 64;
     }
 
     private static Command command(String operation, ConfigEntry entry) {
-        return new Command(MessageType.CONFIG_ENTRY, new ConfigEntryRequest("", operation, entry, Answers.NO_TOKEN));
+        return new Command(MessageType.CONFIG_ENTRY, new ConfigEntryRequest("", operation, entry, Responses.NO_TOKEN));
     }
 }

@@ -7,12 +7,12 @@ import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.request.RaftIndex;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.FederationMethods;
+import dev.praetor.protocol.FederationMethods;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
 import dev.praetor.state.federation.FederationTables;
+import dev.praetor.state.modules.MessageType;
 import java.time.Instant;
 import java.util.List;
 
@@ -40,8 +40,8 @@ record ReplicatedFederationStates(String datacenter) implements ReplicatedKind<F
         return primary.call(
                         FederationMethods.LIST,
                         new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", options))
-                .map(answer -> new Listing<>(
-                        AclRows.orNone(answer.states()), answer.meta().index()));
+                .map(response -> new Listing<>(
+                        AclRows.orNone(response.states()), response.meta().index()));
     }
 
     @Override
@@ -50,14 +50,14 @@ record ReplicatedFederationStates(String datacenter) implements ReplicatedKind<F
     }
 
     @Override
-    public List<Entry> here(StateSnapshot state) {
+    public List<Entry> localEntries(StateSnapshot state) {
         return AclRows.all(state, FederationTables.STATES).stream()
                 .map(this::entry)
                 .toList();
     }
 
     @Override
-    public Reply<List<FederationState>> whole(Primary primary, List<FederationState> listed, QueryOptions options) {
+    public Reply<List<FederationState>> fetch(Primary primary, List<FederationState> listed, QueryOptions options) {
         return Reply.of(listed);
     }
 
@@ -85,6 +85,6 @@ record ReplicatedFederationStates(String datacenter) implements ReplicatedKind<F
 
     private static Command command(String operation, FederationState state) {
         return new Command(
-                MessageType.FEDERATION_STATE, new FederationStateRequest("", operation, state, Answers.NO_TOKEN));
+                MessageType.FEDERATION_STATE, new FederationStateRequest("", operation, state, Responses.NO_TOKEN));
     }
 }

@@ -22,7 +22,7 @@ public interface ReplicatedKind<S, R> {
     String metric();
 
     /**
-     * Lists all objects in the primary. Fails with {@link dev.praetor.server.route.RpcException}, including when the
+     * Lists all objects in the primary. Fails with {@link dev.praetor.protocol.RpcException}, including when the
      * response is filtered or redacted.
      */
     Reply<Listing<S>> list(Primary primary, QueryOptions options);
@@ -31,18 +31,18 @@ public interface ReplicatedKind<S, R> {
     Entry entry(S listed);
 
     /** Returns the compared fields of all local replicas. */
-    List<Entry> here(StateSnapshot state);
+    List<Entry> localEntries(StateSnapshot state);
 
     /**
      * Fetches the full objects for listed ones, omitting any that have since been deleted. Fails like {@link #list}.
      */
-    Reply<List<R>> whole(Primary primary, List<S> listed, QueryOptions options);
+    Reply<List<R>> fetch(Primary primary, List<S> listed, QueryOptions options);
 
     /**
      * Returns the keys of local objects that must be deleted first because their names conflict with objects to be
      * written. They are rewritten in the same round, since names are unique in the primary.
      */
-    default List<String> inTheWay(StateSnapshot state, List<R> written) {
+    default List<String> nameConflicts(StateSnapshot state, List<R> written) {
         return List.of();
     }
 
@@ -53,7 +53,7 @@ public interface ReplicatedKind<S, R> {
     List<Command> writes(List<R> objects);
 
     /** Returns how many commands may be in flight at once without delaying client writes. */
-    default int atOnce() {
+    default int maxInFlight() {
         return 1;
     }
 }

@@ -9,11 +9,11 @@ import dev.praetor.model.acl.ACLPolicyCodec;
 import dev.praetor.model.acl.ACLPolicyListRequest;
 import dev.praetor.model.acl.ACLPolicyListStub;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.AclMethods;
+import dev.praetor.protocol.AclMethods;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.util.List;
 
 /**
@@ -36,8 +36,8 @@ record ReplicatedPolicies(String datacenter) implements ReplicatedKind<ACLPolicy
     @Override
     public Reply<Listing<ACLPolicyListStub>> list(Primary primary, QueryOptions options) {
         return primary.call(AclMethods.POLICY_LIST, new ACLPolicyListRequest(datacenter, options))
-                .map(answer -> new Listing<>(
-                        AclRows.orNone(answer.policies()), answer.meta().index()));
+                .map(response -> new Listing<>(
+                        AclRows.orNone(response.policies()), response.meta().index()));
     }
 
     @Override
@@ -47,7 +47,7 @@ record ReplicatedPolicies(String datacenter) implements ReplicatedKind<ACLPolicy
     }
 
     @Override
-    public List<Entry> here(StateSnapshot state) {
+    public List<Entry> localEntries(StateSnapshot state) {
         return AclRows.all(state, AclTables.POLICIES).stream()
                 .map(policy -> new Entry(
                         AclRows.key(policy.id()),
@@ -57,15 +57,15 @@ record ReplicatedPolicies(String datacenter) implements ReplicatedKind<ACLPolicy
     }
 
     @Override
-    public Reply<List<ACLPolicy>> whole(Primary primary, List<ACLPolicyListStub> listed, QueryOptions options) {
+    public Reply<List<ACLPolicy>> fetch(Primary primary, List<ACLPolicyListStub> listed, QueryOptions options) {
         List<String> ids = listed.stream().map(ACLPolicyListStub::id).toList();
         return primary.call(AclMethods.POLICY_BATCH_READ, new ACLPolicyBatchGetRequest(ids, datacenter, options))
-                .map(answer -> AclRows.orNone(answer.policies()));
+                .map(response -> AclRows.orNone(response.policies()));
     }
 
     @Override
-    public List<String> inTheWay(StateSnapshot state, List<ACLPolicy> written) {
-        return AclRows.namesakes(
+    public List<String> nameConflicts(StateSnapshot state, List<ACLPolicy> written) {
+        return AclRows.nameConflicts(
                 state, AclTables.POLICIES, AclTables.POLICIES_BY_NAME, written, ACLPolicy::name, ACLPolicy::id);
     }
 

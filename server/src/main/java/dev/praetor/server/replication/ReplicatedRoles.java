@@ -8,11 +8,11 @@ import dev.praetor.model.acl.ACLRoleBatchSetRequest;
 import dev.praetor.model.acl.ACLRoleCodec;
 import dev.praetor.model.acl.ACLRoleListRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.AclMethods;
+import dev.praetor.protocol.AclMethods;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.util.List;
 
 /**
@@ -35,8 +35,8 @@ record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACL
     @Override
     public Reply<Listing<ACLRole>> list(Primary primary, QueryOptions options) {
         return primary.call(AclMethods.ROLE_LIST, new ACLRoleListRequest("", datacenter, options))
-                .map(answer -> new Listing<>(
-                        AclRows.orNone(answer.roles()), answer.meta().index()));
+                .map(response -> new Listing<>(
+                        AclRows.orNone(response.roles()), response.meta().index()));
     }
 
     @Override
@@ -45,20 +45,21 @@ record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACL
     }
 
     @Override
-    public List<Entry> here(StateSnapshot state) {
+    public List<Entry> localEntries(StateSnapshot state) {
         return AclRows.all(state, AclTables.ROLES).stream().map(this::entry).toList();
     }
 
     @Override
-    public Reply<List<ACLRole>> whole(Primary primary, List<ACLRole> listed, QueryOptions options) {
+    public Reply<List<ACLRole>> fetch(Primary primary, List<ACLRole> listed, QueryOptions options) {
         List<String> ids = listed.stream().map(ACLRole::id).toList();
         return primary.call(AclMethods.ROLE_BATCH_READ, new ACLRoleBatchGetRequest(ids, datacenter, options))
-                .map(answer -> AclRows.orNone(answer.roles()));
+                .map(response -> AclRows.orNone(response.roles()));
     }
 
     @Override
-    public List<String> inTheWay(StateSnapshot state, List<ACLRole> written) {
-        return AclRows.namesakes(state, AclTables.ROLES, AclTables.ROLES_BY_NAME, written, ACLRole::name, ACLRole::id);
+    public List<String> nameConflicts(StateSnapshot state, List<ACLRole> written) {
+        return AclRows.nameConflicts(
+                state, AclTables.ROLES, AclTables.ROLES_BY_NAME, written, ACLRole::name, ACLRole::id);
     }
 
     @Override

@@ -10,12 +10,12 @@ import dev.praetor.model.acl.ACLTokenCodec;
 import dev.praetor.model.acl.ACLTokenListRequest;
 import dev.praetor.model.acl.ACLTokenListStub;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,12 +47,12 @@ record ReplicatedTokens(String datacenter) implements ReplicatedKind<ACLTokenLis
     @Override
     public Reply<Listing<ACLTokenListStub>> list(Primary primary, QueryOptions options) {
         ACLTokenListRequest all = new ACLTokenListRequest(false, true, "", "", "", "", datacenter, options);
-        return primary.call(AclMethods.TOKEN_LIST, all).map(answer -> {
-            List<ACLTokenListStub> tokens = AclRows.orNone(answer.tokens());
+        return primary.call(AclMethods.TOKEN_LIST, all).map(response -> {
+            List<ACLTokenListStub> tokens = AclRows.orNone(response.tokens());
             if (tokens.stream().anyMatch(token -> token.secretId().equals(HIDDEN))) {
                 throw new RpcException(NO_SECRETS);
             }
-            return new Listing<>(tokens, answer.meta().index());
+            return new Listing<>(tokens, response.meta().index());
         });
     }
 
@@ -77,7 +77,7 @@ record ReplicatedTokens(String datacenter) implements ReplicatedKind<ACLTokenLis
     }
 
     @Override
-    public List<Entry> here(StateSnapshot state) {
+    public List<Entry> localEntries(StateSnapshot state) {
         return AclRows.all(state, AclTables.TOKENS).stream()
                 .filter(token -> !token.local())
                 .map(token -> new Entry(
@@ -88,20 +88,20 @@ record ReplicatedTokens(String datacenter) implements ReplicatedKind<ACLTokenLis
     }
 
     @Override
-    public Reply<List<ACLToken>> whole(Primary primary, List<ACLTokenListStub> listed, QueryOptions options) {
+    public Reply<List<ACLToken>> fetch(Primary primary, List<ACLTokenListStub> listed, QueryOptions options) {
         List<String> accessors =
                 listed.stream().map(ACLTokenListStub::accessorId).toList();
         return primary.call(AclMethods.TOKEN_BATCH_READ, new ACLTokenBatchGetRequest(accessors, datacenter, options))
-                .map(answer -> {
-                    if (answer.redacted()) {
+                .map(response -> {
+                    if (response.redacted()) {
                         throw new RpcException(NO_SECRETS);
                     }
-                    return AclRows.orNone(answer.tokens());
+                    return AclRows.orNone(response.tokens());
                 });
     }
 
     @Override
-    public List<String> inTheWay(StateSnapshot state, List<ACLToken> written) {
+    public List<String> nameConflicts(StateSnapshot state, List<ACLToken> written) {
         List<String> keys = new ArrayList<>();
         for (ACLToken token : written) {
             ACLToken present = state.table(AclTables.TOKENS).rows().get(AclTables.key(token.accessorId()));

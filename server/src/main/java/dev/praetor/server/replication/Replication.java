@@ -3,6 +3,7 @@ package dev.praetor.server.replication;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.protocol.Router;
 import dev.praetor.server.auth.AclLookup;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.auth.TokenResolver;
@@ -11,9 +12,9 @@ import dev.praetor.server.auth.remote.RemoteObserver;
 import dev.praetor.server.auth.remote.RemoteSettings;
 import dev.praetor.server.auth.remote.RemoteTokenResolver;
 import dev.praetor.server.auth.remote.SecondaryTokenResolver;
-import dev.praetor.server.leader.LeaderDuty;
 import dev.praetor.server.leader.LeaderObserver;
-import dev.praetor.server.route.Router;
+import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import java.util.List;
@@ -58,29 +59,31 @@ public final class Replication {
      * Passes the name and factory of each leader task to a consumer. The tasks replicate from the primary datacenter
      * and report the local mesh gateways.
      */
-    public void forEachLeaderTask(BiConsumer<String, Function<Executor, ? extends LeaderDuty>> tasks) {
+    public void forEachLeaderTask(BiConsumer<String, Function<Executor, ? extends LeaderTask>> tasks) {
         if (acl.enabled()) {
             AclReplication.factories(tools, status).forEach(tasks);
         }
-        if (!tools.settings().isHere()) {
+        if (!tools.settings().isPrimary()) {
             tasks.accept(
                     "config_entry_replication",
                     executor -> new Replicator<>(
                             new ReplicatedConfigEntries(tools.settings().name(), tools.consensus()::snapshot),
-                            tools.on(executor),
+                            tools.withExecutor(executor),
                             acl.enabled(),
-                            Pace::ofOthers,
+                            Pacing::standard,
                             RoundObserver.NONE));
             tasks.accept(
                     "federation_state_replication",
                     executor -> new Replicator<>(
                             new ReplicatedFederationStates(tools.settings().name()),
-                            tools.on(executor),
+                            tools.withExecutor(executor),
                             false,
-                            Pace::ofOthers,
+                            Pacing::standard,
                             RoundObserver.NONE));
         }
-        tasks.accept("federation_state_sync", executor -> new FederationStateSync(tools.on(executor), primary::others));
+        tasks.accept(
+                "federation_state_sync",
+                executor -> new FederationStateSync(tools.withExecutor(executor), primary::others));
     }
 
     /**
@@ -100,31 +103,31 @@ public final class Replication {
      * @param local resolves locally stored tokens, which in the primary datacenter is all of them
      * @param executor processes responses from the primary
      */
-    public TokenResolver rights(TokenResolver local, Executor executor) {
+    public TokenResolver tokenResolver(TokenResolver local, Executor executor) {
         PrimarySettings settings = tools.settings();
-        if (settings.isHere()) {
+        if (settings.isPrimary()) {
             return local;
         }
         Consensus consensus = tools.consensus();
-        SecondaryTokenResolver rights = new SecondaryTokenResolver(
-                () -> settings.copiesTokens()
+        SecondaryTokenResolver permissions = new SecondaryTokenResolver(
+                () -> settings.replicatesTokens()
                         && consensus.snapshot().table(AclTables.TOKENS).lastChange() != 0,
                 local,
                 new RemoteTokenResolver(
                         new RemoteSettings(acl.allowByDefault(), acl.downPolicy(), settings.times()),
-                        new AclCalls(primary, settings.own(), settings.name(), executor),
+                        new AclCalls(primary, settings.localDatacenter(), settings.name(), executor),
                         () -> replicatedPolicies(consensus.snapshot()),
                         RemoteObserver.NONE,
                         tools.clock()),
                 tools.clock());
-        secondaryResolver = rights;
-        return rights;
+        secondaryResolver = permissions;
+        return permissions;
     }
 
     /** Returns whether token resolution is ready; see {@link SecondaryTokenResolver#isPrepared}. */
     public boolean isPrepared() {
-        SecondaryTokenResolver rights = secondaryResolver;
-        return rights == null || rights.isPrepared();
+        SecondaryTokenResolver permissions = secondaryResolver;
+        return permissions == null || permissions.isPrepared();
     }
 
     private static AclLookup replicatedPolicies(StateSnapshot state) {

@@ -20,12 +20,12 @@ public record ReplicationDiff(List<String> removed, List<String> written) {
      * @param since the primary's index up to which the replica is known to match; 0 if unknown
      */
     public static ReplicationDiff of(List<Entry> original, List<Entry> copy, @Unsigned long since) {
-        List<Entry> there = sorted(original);
+        List<Entry> present = sorted(original);
         List<Entry> here = sorted(copy);
         List<String> removed = new ArrayList<>();
         List<String> written = new ArrayList<>();
         int next = 0;
-        for (Entry entry : there) {
+        for (Entry entry : present) {
             while (next < here.size() && here.get(next).key().compareTo(entry.key()) < 0) {
                 removed.add(here.get(next++).key());
             }

@@ -4,6 +4,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.server.leader.LeaderObserver;
+import dev.praetor.server.settings.PrimarySettings;
 import java.util.concurrent.Executor;
 
 /**
@@ -11,7 +12,7 @@ import java.util.concurrent.Executor;
  *
  * @param consensus the local Raft node, to which replicas are written
  * @param executor the leader's executor, which runs one task at a time
- * @param figures receives replication metrics
+ * @param observer receives replication metrics
  */
 public record ReplicationTools(
         PrimarySettings settings,
@@ -20,10 +21,10 @@ public record ReplicationTools(
         Clock clock,
         Timers timers,
         Executor executor,
-        LeaderObserver figures) {
+        LeaderObserver observer) {
 
     /** Returns a copy that uses the executor of one leader task. */
-    ReplicationTools on(Executor dutyExecutor) {
-        return new ReplicationTools(settings, primary, consensus, clock, timers, dutyExecutor, figures);
+    ReplicationTools withExecutor(Executor taskExecutor) {
+        return new ReplicationTools(settings, primary, consensus, clock, timers, taskExecutor, observer);
     }
 }

@@ -4,7 +4,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.server.leader.LeaderDuty;
+import dev.praetor.server.leader.LeaderTask;
 import java.time.Duration;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Replicates one kind of object from the primary datacenter in rounds while this server is the leader (semantics.md
  * 11.12). State is owned by the leader's executor.
  */
-public final class Replicator<S, R> implements LeaderDuty {
+public final class Replicator<S, R> implements LeaderTask {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.replication");
 
@@ -28,18 +28,18 @@ public final class Replicator<S, R> implements LeaderDuty {
      */
     private static final Duration DISCOVERY_POLL_INTERVAL = Duration.ofMillis(100);
 
-    private final ReplicatedKind<S, R> copied;
+    private final ReplicatedKind<S, R> kind;
     private final ReplicationTools tools;
     private final boolean needsToken;
-    private final LongFunction<Pace> firstPace;
+    private final LongFunction<Pacing> firstPace;
     private final RoundObserver observer;
     private final CommandQueue commands;
 
     /** Incremented on every start and stop, so that stale callbacks can be ignored. */
-    private long turn;
+    private long generation;
 
     private long term;
-    private Pace pace;
+    private Pacing pace;
     private @Unsigned long last;
     private Timers.@Nullable Timeout next;
     private @Nullable Reply<Long> round;
@@ -49,17 +49,17 @@ public final class Replicator<S, R> implements LeaderDuty {
      * @param firstPace creates a new leader's initial pace from the monotonic time
      */
     public Replicator(
-            ReplicatedKind<S, R> copied,
+            ReplicatedKind<S, R> kind,
             ReplicationTools tools,
             boolean needsToken,
-            LongFunction<Pace> firstPace,
+            LongFunction<Pacing> firstPace,
             RoundObserver observer) {
-        this.copied = copied;
+        this.kind = kind;
         this.tools = tools;
         this.needsToken = needsToken;
         this.firstPace = firstPace;
         this.observer = observer;
-        this.commands = new CommandQueue(tools.consensus(), tools.timers(), copied.atOnce());
+        this.commands = new CommandQueue(tools.consensus(), tools.timers(), kind.maxInFlight());
         this.pace = firstPace.apply(now());
     }
 
@@ -69,7 +69,7 @@ public final class Replicator<S, R> implements LeaderDuty {
 
     @Override
     public void start(long newTerm) {
-        turn++;
+        generation++;
         term = newTerm;
         last = 0;
         pace = firstPace.apply(now());
@@ -82,12 +82,12 @@ public final class Replicator<S, R> implements LeaderDuty {
             beginAfter(TOKEN_POLL_INTERVAL);
             return;
         }
-        pace = pace.begun(now());
-        long mine = turn;
-        Reply<Long> asked = new Round<>(copied, tools, commands, term, secret, last).run();
-        round = asked;
-        asked.whenDone(outcome -> tools.executor().execute(() -> {
-            if (turn == mine) {
+        pace = pace.started(now());
+        long mine = generation;
+        Reply<Long> requested = new Round<>(kind, tools, commands, term, secret, last).run();
+        round = requested;
+        requested.whenDone(outcome -> tools.executor().execute(() -> {
+            if (generation == mine) {
                 finished(outcome);
             }
         }));
@@ -99,17 +99,17 @@ public final class Replicator<S, R> implements LeaderDuty {
                 last = index;
                 pace = pace.succeeded();
                 observer.succeeded(index);
-                tools.figures().copied(copied.metric(), index);
+                tools.observer().replicated(kind.metric(), index);
             }
             case Outcome.Failure<Long>(Throwable cause) -> {
                 last = 0;
                 pace = pace.failed();
                 String message = String.valueOf(cause.getMessage());
                 observer.failed(message);
-                tools.figures().notCopied(copied.metric());
+                tools.observer().replicationFailed(kind.metric());
                 LOG.atWarn()
                         .addKeyValue("error", message)
-                        .log("{} replication error (will retry if still leader)", copied.name());
+                        .log("{} replication error (will retry if still leader)", kind.name());
             }
         }
         Duration pause = pace.untilNext(now());
@@ -135,12 +135,12 @@ public final class Replicator<S, R> implements LeaderDuty {
 
     /** Runs a step after a delay, unless the task is started or stopped in the meantime. */
     private void after(Duration pause, Runnable step) {
-        long mine = turn;
+        long mine = generation;
         next = tools.timers()
                 .schedule(
                         pause,
                         () -> tools.executor().execute(() -> {
-                            if (turn == mine) {
+                            if (generation == mine) {
                                 step.run();
                             }
                         }));
@@ -148,7 +148,7 @@ public final class Replicator<S, R> implements LeaderDuty {
 
     @Override
     public void stop() {
-        turn++;
+        generation++;
         if (next != null) {
             next.cancel();
         }

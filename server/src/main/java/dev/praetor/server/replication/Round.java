@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * @param last the primary's index at the last successful round, or 0 if there was none
  */
 record Round<S, R>(
-        ReplicatedKind<S, R> copied,
+        ReplicatedKind<S, R> kind,
         ReplicationTools tools,
         CommandQueue commands,
         long term,
@@ -30,7 +30,7 @@ record Round<S, R>(
 
     /** Waits for the list to change, except in the first round, and returns the index that has then been replicated. */
     Reply<Long> run() {
-        return handedOver(copied.list(tools.primary(), options(last))).then(this::copy);
+        return onLeaderExecutor(kind.list(tools.primary(), options(last))).then(this::replicate);
     }
 
     private QueryOptions options(@Unsigned long index) {
@@ -44,46 +44,48 @@ record Round<S, R>(
     /**
      * Moves processing from the network threads to the leader's executor, because there may be many objects to compare.
      */
-    private <T> Reply<T> handedOver(Reply<T> reply) {
+    private <T> Reply<T> onLeaderExecutor(Reply<T> reply) {
         PendingReply<T> result = new PendingReply<>(reply::cancel);
         reply.whenDone(outcome -> tools.executor().execute(() -> result.complete(outcome)));
         return result;
     }
 
-    private Reply<Long> copy(Listing<S> listing) {
+    private Reply<Long> replicate(Listing<S> listing) {
         // The primary's index may go backwards after a restore.
         @Unsigned long since = Long.compareUnsigned(listing.index(), last) < 0 ? 0 : last;
         Map<String, S> listed = new HashMap<>();
         List<Entry> original = new ArrayList<>();
         for (S object : listing.objects()) {
-            Entry entry = copied.entry(object);
+            Entry entry = kind.entry(object);
             original.add(entry);
             listed.put(entry.key(), object);
         }
         ReplicationDiff difference =
-                ReplicationDiff.of(original, copied.here(tools.consensus().snapshot()), since);
+                ReplicationDiff.of(original, kind.localEntries(tools.consensus().snapshot()), since);
         if (difference.isEmpty()) {
             return Reply.of(listing.index());
         }
         List<S> changed = difference.written().stream().map(listed::get).toList();
-        return whole(changed)
+        return fetch(changed)
                 .then(objects -> commands.apply(term, commands(difference.removed(), objects)))
                 .map(_ -> listing.index());
     }
 
-    private Reply<List<R>> whole(List<S> changed) {
-        return changed.isEmpty() ? Reply.of(List.of()) : handedOver(copied.whole(tools.primary(), changed, options(0)));
+    private Reply<List<R>> fetch(List<S> changed) {
+        return changed.isEmpty()
+                ? Reply.of(List.of())
+                : onLeaderExecutor(kind.fetch(tools.primary(), changed, options(0)));
     }
 
     private List<Command> commands(List<String> removed, List<R> written) {
         TreeSet<String> gone = new TreeSet<>(removed);
-        gone.addAll(copied.inTheWay(tools.consensus().snapshot(), written));
+        gone.addAll(kind.nameConflicts(tools.consensus().snapshot(), written));
         List<Command> all = new ArrayList<>();
         if (!gone.isEmpty()) {
-            all.addAll(copied.removals(List.copyOf(gone)));
+            all.addAll(kind.removals(List.copyOf(gone)));
         }
         if (!written.isEmpty()) {
-            all.addAll(copied.writes(written));
+            all.addAll(kind.writes(written));
         }
         return all;
     }
@@ -91,6 +93,6 @@ record Round<S, R>(
     /** Omits the secret. */
     @Override
     public String toString() {
-        return "Round[" + copied.name() + ", last=" + Long.toUnsignedString(last) + "]";
+        return "Round[" + kind.name() + ", last=" + Long.toUnsignedString(last) + "]";
     }
 }

@@ -1,12 +1,12 @@
 package dev.praetor.server.replication;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.route.Caller;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.route.DatacenterCalls;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +28,9 @@ final class RoutedPrimary implements Primary, Router {
     }
 
     /** Sets the router and the source of datacenter names. Calls fail until then. */
-    void attach(Router made, Supplier<List<String>> others) {
+    void attach(Router created, Supplier<List<String>> others) {
         datacenters = others;
-        router = made;
+        router = created;
     }
 
     /** Returns the names of all other known datacenters. */

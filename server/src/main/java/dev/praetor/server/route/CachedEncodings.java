@@ -1,5 +1,6 @@
 package dev.praetor.server.route;
 
+import dev.praetor.protocol.Encodings;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -12,19 +13,19 @@ public final class CachedEncodings implements Encodings {
 
     private static final int MAX_ENCODINGS = 16;
 
-    private final Map<Object, byte[]> forms = new ConcurrentHashMap<>();
+    private final Map<Object, byte[]> encodings = new ConcurrentHashMap<>();
 
     @Override
     public byte[] get(Object form, Supplier<byte[]> encoder) {
-        byte[] kept = forms.get(form);
+        byte[] kept = encodings.get(form);
         if (kept != null) {
             return kept;
         }
-        return forms.size() < MAX_ENCODINGS ? forms.computeIfAbsent(form, _ -> encoder.get()) : encoder.get();
+        return encodings.size() < MAX_ENCODINGS ? encodings.computeIfAbsent(form, _ -> encoder.get()) : encoder.get();
     }
 
     @Override
-    public boolean holds(Object form) {
-        return forms.containsKey(form);
+    public boolean contains(Object form) {
+        return encodings.containsKey(form);
     }
 }

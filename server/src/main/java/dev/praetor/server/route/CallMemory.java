@@ -45,7 +45,7 @@ final class CallMemory {
                     + "requests in progress use the limit of " + limit + " bytes, a quarter of the server's heap");
         }
         AtomicLong held = new AtomicLong(bytes);
-        Runnable release = () -> budget.give(held.getAndSet(0));
+        Runnable release = () -> budget.release(held.getAndSet(0));
         Reply<R> running = start(call);
         PendingReply<R> reply = new PendingReply<>(() -> {
             running.cancel();

@@ -17,7 +17,7 @@ public record CallTimes(Supplier<Duration> call, Duration hold, QueryTimes waits
     private static final int JITTER_FRACTION = 16;
 
     /** Prevents sums of durations from overflowing the timers. */
-    private static final Duration LONGEST = Duration.ofDays(3650);
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(3650);
 
     /**
      * Returns the timeout for a request. An explicit wait time is not capped at the local maximum, since the remote
@@ -29,8 +29,8 @@ public record CallTimes(Supplier<Duration> call, Duration hold, QueryTimes waits
         if (options == null || options.minQueryIndex() == 0) {
             return call.get();
         }
-        Duration asked = options.maxQueryTime().isPositive() ? options.maxQueryTime() : waits.of(Duration.ZERO);
-        Duration wait = asked.compareTo(LONGEST) > 0 ? LONGEST : asked;
+        Duration requested = options.maxQueryTime().isPositive() ? options.maxQueryTime() : waits.of(Duration.ZERO);
+        Duration wait = requested.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : requested;
         return wait.plus(wait.dividedBy(JITTER_FRACTION)).plus(hold);
     }
 }

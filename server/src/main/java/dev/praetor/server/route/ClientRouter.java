@@ -2,6 +2,10 @@ package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 
 /**
  * A client agent's router, which sends every RPC to a server. An RPC that failed without side effects is retried,

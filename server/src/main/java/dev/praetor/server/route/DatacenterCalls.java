@@ -1,6 +1,9 @@
 package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 
 /** Sends RPCs to other datacenters. Thread-safe. */

@@ -1,6 +1,9 @@
 package dev.praetor.server.route;
 
 import dev.praetor.model.request.CatalogResponse;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcResponse;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -52,9 +55,9 @@ final class DecodedResponseCache {
         if (known != null) {
             return known;
         }
-        RpcResponse<R> made = new RpcResponse<>(CallBodies.decode(body, method.replyCodec()), new CachedEncodings());
-        keep(received, made);
-        return made;
+        RpcResponse<R> created = new RpcResponse<>(CallBodies.decode(body, method.replyCodec()), new CachedEncodings());
+        keep(received, created);
+        return created;
     }
 
     /** The cast is safe because the method in the key determines the response type. */
@@ -63,8 +66,8 @@ final class DecodedResponseCache {
         return (RpcResponse<R>) replies.get(received);
     }
 
-    private synchronized void keep(Received received, RpcResponse<?> answer) {
-        if (replies.put(received, answer) == null) {
+    private synchronized void keep(Received received, RpcResponse<?> response) {
+        if (replies.put(received, response) == null) {
             bytes += received.body.length;
         }
         Iterator<Received> oldest = replies.keySet().iterator();

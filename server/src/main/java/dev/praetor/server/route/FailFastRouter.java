@@ -2,6 +2,12 @@ package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.TryAgainException;
 
 /**
  * A client agent's router for requests that have a fallback if no server responds. It tries two servers, whereas

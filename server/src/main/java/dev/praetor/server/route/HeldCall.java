@@ -5,6 +5,8 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.NotLeaderException;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.TryAgainException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +20,7 @@ final class HeldCall<T> {
     private enum Phase {
         WAITING,
         RUNNING,
-        OVER
+        DONE
     }
 
     private final LeaderHold hold;
@@ -50,10 +52,10 @@ final class HeldCall<T> {
 
     /** Runs the call if it can be handled now; otherwise parks it. */
     void attempt() {
-        if (!hold.mayCall(stale)) {
+        if (!hold.canCall(stale)) {
             armDeadline();
             if (hold.park(this)) {
-                forgetWhenOver();
+                removeIfDone();
                 if (hold.isClosed()) {
                     expire();
                 }
@@ -71,7 +73,7 @@ final class HeldCall<T> {
         boolean abandoned;
         synchronized (this) {
             running = reply;
-            abandoned = phase == Phase.OVER;
+            abandoned = phase == Phase.DONE;
         }
         if (abandoned) {
             reply.cancel();
@@ -94,18 +96,18 @@ final class HeldCall<T> {
             running = null;
             expired = late || hold.isClosed();
             if (phase == Phase.RUNNING) {
-                phase = expired ? Phase.OVER : Phase.WAITING;
+                phase = expired ? Phase.DONE : Phase.WAITING;
             }
         }
         if (expired) {
             fail();
             return;
         }
-        Timers.Timeout next = hold.afterPause(attempts, this::attempt);
+        Timers.Timeout next = hold.afterBackoff(attempts, this::attempt);
         boolean over;
         synchronized (this) {
             pause = next;
-            over = phase == Phase.OVER;
+            over = phase == Phase.DONE;
         }
         if (over) {
             next.cancel();
@@ -125,16 +127,16 @@ final class HeldCall<T> {
     }
 
     private synchronized void armDeadline() {
-        if (deadline == null && phase != Phase.OVER) {
+        if (deadline == null && phase != Phase.DONE) {
             deadline = hold.atDeadline(this::expire);
         }
     }
 
     /** Handles the race in which the call finishes while it is being parked. */
-    private void forgetWhenOver() {
+    private void removeIfDone() {
         boolean over;
         synchronized (this) {
-            over = phase == Phase.OVER;
+            over = phase == Phase.DONE;
         }
         if (over) {
             hold.forget(this);
@@ -148,7 +150,7 @@ final class HeldCall<T> {
             if (phase != Phase.WAITING) {
                 return;
             }
-            phase = Phase.OVER;
+            phase = Phase.DONE;
         }
         fail();
     }
@@ -179,7 +181,7 @@ final class HeldCall<T> {
         Timers.Timeout first;
         Timers.Timeout second;
         synchronized (this) {
-            phase = Phase.OVER;
+            phase = Phase.DONE;
             first = deadline;
             second = pause;
         }

@@ -3,6 +3,7 @@ package dev.praetor.server.route;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Leadership;
+import dev.praetor.protocol.RpcException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -97,7 +98,7 @@ public final class LeaderHold {
             leaderKnown = leadership.leading() || !leadership.leaderId().isEmpty();
             leaderSeen |= leaderKnown;
             for (HeldCall<?> call : parked) {
-                if (mayCall(call.stale())) {
+                if (canCall(call.stale())) {
                     released.add(call);
                 }
             }
@@ -114,18 +115,18 @@ public final class LeaderHold {
     }
 
     /** Returns whether this server may handle an RPC itself. */
-    boolean mayAnswer(boolean stale) {
+    boolean canServe(boolean stale) {
         return (leading || (stale && leaderSeen)) && !closed;
     }
 
     /** Returns whether an RPC can run now, either locally or on the leader. */
-    boolean mayCall(boolean stale) {
-        return mayAnswer(stale) || (forwards && leaderKnown && !closed);
+    boolean canCall(boolean stale) {
+        return canServe(stale) || (forwards && leaderKnown && !closed);
     }
 
     /** Parks an RPC unless it can run now. Returns whether it was parked. */
     synchronized boolean park(HeldCall<?> call) {
-        if (mayCall(call.stale())) {
+        if (canCall(call.stale())) {
             return false;
         }
         parked.add(call);
@@ -144,9 +145,9 @@ public final class LeaderHold {
      * Schedules a retry with jittered backoff: up to 100 ms per attempt so far, capped at a sixteenth of the hold
      * timeout.
      */
-    Timers.Timeout afterPause(int attempts, Runnable task) {
-        long most = Math.min(timeout.toNanos() / 16, Duration.ofMillis(100).toNanos() * Math.min(attempts, 16));
-        long pause = most / 2 + (long) (random.nextDouble() * (most / 2.0));
+    Timers.Timeout afterBackoff(int attempts, Runnable task) {
+        long max = Math.min(timeout.toNanos() / 16, Duration.ofMillis(100).toNanos() * Math.min(attempts, 16));
+        long pause = max / 2 + (long) (random.nextDouble() * (max / 2.0));
         return timers.schedule(Duration.ofNanos(pause), () -> executor.execute(task));
     }
 }

@@ -5,10 +5,11 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.model.acl.ACLTokenGetRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.server.ServerLinks;
+import dev.praetor.protocol.AclMethods;
 import dev.praetor.server.auth.FollowerTokenResolver;
 import dev.praetor.server.auth.StateTokenResolver;
 import dev.praetor.server.auth.TokenResolver;
+import dev.praetor.server.cluster.ServerLinks;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,12 @@ package dev.praetor.server.route;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 
 /**
  * A router for tests that round-trips every request and response through msgpack, as a remote RPC does. This lets a
@@ -22,17 +28,18 @@ public final class MsgpackRouter implements Router {
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         Q arrived = CallBodies.decode(CallBodies.encode(request, method.requestCodec()), method.requestCodec());
-        Reply<RpcResponse<R>> answer = target.call(method, arrived, caller);
-        PendingReply<RpcResponse<R>> carried = new PendingReply<>(answer::cancel);
-        answer.whenDone(outcome -> carried.complete(carry(method, outcome)));
+        Reply<RpcResponse<R>> response = target.call(method, arrived, caller);
+        PendingReply<RpcResponse<R>> carried = new PendingReply<>(response::cancel);
+        response.whenDone(outcome -> carried.complete(roundTrip(method, outcome)));
         return carried;
     }
 
-    private static <R> Outcome<RpcResponse<R>> carry(Method<?, R> method, Outcome<RpcResponse<R>> outcome) {
+    private static <R> Outcome<RpcResponse<R>> roundTrip(Method<?, R> method, Outcome<RpcResponse<R>> outcome) {
         return switch (outcome) {
-            case Outcome.Success<RpcResponse<R>>(RpcResponse<R> answer) ->
+            case Outcome.Success<RpcResponse<R>>(RpcResponse<R> response) ->
                 new Outcome.Success<>(new RpcResponse<>(
-                        CallBodies.decode(CallBodies.encode(answer.value(), method.replyCodec()), method.replyCodec()),
+                        CallBodies.decode(
+                                CallBodies.encode(response.value(), method.replyCodec()), method.replyCodec()),
                         Encodings.NONE));
             case Outcome.Failure<RpcResponse<R>>(Throwable cause) -> {
                 String message = cause.getMessage();

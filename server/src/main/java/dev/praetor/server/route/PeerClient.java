@@ -1,6 +1,8 @@
 package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.ServerAddress;
 import java.time.Duration;
@@ -17,16 +19,17 @@ public final class PeerClient {
 
     /** Sends an RPC without retrying. Fails like {@link CallClient#call}, or if the response cannot be decoded. */
     public <Q, R> Reply<R> call(ServerAddress server, Method<Q, R> method, Q request, Duration timeout) {
-        return ask(server, method, request, timeout).map(RpcResponse::value);
+        return exchange(server, method, request, timeout).map(RpcResponse::value);
     }
 
     /** Like {@link #call}, but also returns the response's shared encodings. */
-    public <Q, R> Reply<RpcResponse<R>> ask(ServerAddress server, Method<Q, R> method, Q request, Duration timeout) {
+    public <Q, R> Reply<RpcResponse<R>> exchange(
+            ServerAddress server, Method<Q, R> method, Q request, Duration timeout) {
         return send(server, method, CallBodies.encode(request, method.requestCodec()), timeout);
     }
 
-    /** Like {@link #ask}, but strips the request's token. */
-    public <Q, R> Reply<RpcResponse<R>> askWithoutToken(
+    /** Like {@link #exchange}, but strips the request's token. */
+    public <Q, R> Reply<RpcResponse<R>> exchangeWithoutToken(
             ServerAddress server, Method<Q, R> method, Q request, Duration timeout) {
         return send(server, method, CallBodies.encodeWithoutToken(request, method.requestCodec()), timeout);
     }

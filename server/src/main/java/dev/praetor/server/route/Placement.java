@@ -1,6 +1,9 @@
 package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.protocol.Routing;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.TryAgainException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -21,21 +24,21 @@ public record Placement(String datacenter, LeaderHold hold) {
      * @param atLeader forwards it to the leader; the same as {@code here} on a standalone server
      * @param elsewhere forwards it to the named datacenter
      */
-    public <Q, T> Reply<T> answer(
+    public <Q, T> Reply<T> dispatch(
             Routing<Q> routing,
             Q request,
             Supplier<Reply<T>> here,
             Supplier<Reply<T>> atLeader,
             Function<String, Reply<T>> elsewhere) {
-        String wanted = routing.datacenter().apply(request);
-        if (!wanted.isEmpty() && !wanted.equals(datacenter)) {
-            return elsewhere.apply(wanted);
+        String expected = routing.datacenter().apply(request);
+        if (!expected.isEmpty() && !expected.equals(datacenter)) {
+            return elsewhere.apply(expected);
         }
         if (routing.kind() == Routing.Kind.THIS_SERVER) {
             return once(here);
         }
         boolean stale = routing.acceptsStale(request);
-        if (routing.readsStateAtHand(request) && hold.mayAnswer(stale)) {
+        if (routing.readsLocalState(request) && hold.canServe(stale)) {
             try {
                 return here.get();
             } catch (TryAgainException tooEarly) {
@@ -44,13 +47,13 @@ public record Placement(String datacenter, LeaderHold hold) {
                 return Reply.failed(failure);
             }
         }
-        return hold.call(stale, () -> attempt(hold.mayAnswer(stale) ? here : atLeader));
+        return hold.call(stale, () -> attempt(hold.canServe(stale) ? here : atLeader));
     }
 
     /** Runs a request that needs no leader, without waiting or retrying. */
-    private static <T> Reply<T> once(Supplier<Reply<T>> answer) {
+    private static <T> Reply<T> once(Supplier<Reply<T>> response) {
         try {
-            return answer.get();
+            return response.get();
         } catch (TryAgainException tooEarly) {
             return Reply.failed(new RpcException(String.valueOf(tooEarly.getMessage())));
         } catch (RuntimeException failure) {
@@ -58,9 +61,9 @@ public record Placement(String datacenter, LeaderHold hold) {
         }
     }
 
-    private static <T> Reply<T> attempt(Supplier<Reply<T>> answer) {
+    private static <T> Reply<T> attempt(Supplier<Reply<T>> response) {
         try {
-            return answer.get();
+            return response.get();
         } catch (RuntimeException failure) {
             return Reply.failed(failure);
         }

@@ -1,8 +1,9 @@
 package dev.praetor.server.route;
 
 import dev.praetor.consensus.Consensus;
+import dev.praetor.protocol.TryAgainException;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.ServerLinks;
+import dev.praetor.server.cluster.ServerLinks;
 
 /**
  * Finds the leader when it is another server. Thread-safe.

@@ -6,9 +6,15 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.CatalogResponse;
 import dev.praetor.model.wire.DecodeBudget;
 import dev.praetor.model.wire.MsgpackException;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.RefusedCallException;
+import dev.praetor.server.dispatch.Services;
 
 /**
  * Handles RPCs on the server port: looks up the method, decodes the request and passes it to the router. Thread-safe.
@@ -37,8 +43,8 @@ public final class RpcCalls implements CallHandler {
         }
         try {
             return call(found, body, origin);
-        } catch (RpcException | MsgpackException | MemoryLimitException refusal) {
-            return Reply.failed(refusal);
+        } catch (RpcException | MsgpackException | MemoryLimitException rejection) {
+            return Reply.failed(rejection);
         }
     }
 
@@ -48,19 +54,19 @@ public final class RpcCalls implements CallHandler {
         Caller caller = new Caller(origin.address().getAddress().getHostAddress());
         return memory.run(
                         budget.spent(), method.routing().optionsOf(request), () -> router.call(method, request, caller))
-                .map(answer -> encoded(method, answer));
+                .map(response -> encoded(method, response));
     }
 
     /**
      * Shares one encoding among all readers of a result, unless the metadata differs for each response, as it does on
      * followers.
      */
-    private static <R> byte[] encoded(Method<?, R> method, RpcResponse<R> answer) {
-        R reply = answer.value();
+    private static <R> byte[] encoded(Method<?, R> method, RpcResponse<R> response) {
+        R reply = response.value();
         boolean isShared = reply instanceof CatalogResponse about
                 && about.meta().lastContact().isZero();
         return isShared
-                ? answer.encodings()
+                ? response.encodings()
                         .get(
                                 new RpcEncodingKey(method.name(), reply),
                                 () -> CallBodies.encode(reply, method.replyCodec()))

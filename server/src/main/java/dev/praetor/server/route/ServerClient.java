@@ -5,6 +5,11 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.wire.MsgpackException;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.OperatorMethods;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.TryAgainException;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.RemoteException;
@@ -59,18 +64,18 @@ public final class ServerClient {
             return Reply.failed(unsent);
         }
         Reply<byte[]> sent = client.call(server, method.name(), body, timeout);
-        PendingReply<RpcResponse<R>> answer = new PendingReply<>(sent::cancel);
+        PendingReply<RpcResponse<R>> response = new PendingReply<>(sent::cancel);
         sent.whenDone(outcome -> {
-            Outcome<RpcResponse<R>> result = answer(method, outcome, repeatable);
+            Outcome<RpcResponse<R>> result = toOutcome(method, outcome, repeatable);
             if (result instanceof Outcome.Failure<RpcResponse<R>>(Throwable cause)) {
                 destination.failed(server, method.name(), String.valueOf(cause.getMessage()));
             }
-            answer.complete(result);
+            response.complete(result);
         });
-        return answer;
+        return response;
     }
 
-    private <R> Outcome<RpcResponse<R>> answer(Method<?, R> method, Outcome<byte[]> outcome, boolean repeatable) {
+    private <R> Outcome<RpcResponse<R>> toOutcome(Method<?, R> method, Outcome<byte[]> outcome, boolean repeatable) {
         return switch (outcome) {
             case Outcome.Success<byte[]>(byte[] body) -> decoded(method, body);
             case Outcome.Failure<byte[]>(Throwable cause) -> new Outcome.Failure<>(failure(method, cause, repeatable));
@@ -89,7 +94,7 @@ public final class ServerClient {
 
     private static RuntimeException failure(Method<?, ?> method, Throwable cause, boolean repeatable) {
         return switch (cause) {
-            case RemoteException refused -> refusal(method, String.valueOf(refused.getMessage()));
+            case RemoteException refused -> remoteError(method, String.valueOf(refused.getMessage()));
             case CallFailedException failed
             when !failed.sent() -> new TryAgainException(CONNECTING + failed.getMessage());
             case CallFailedException failed when repeatable -> new TryAgainException(CALLING + failed.getMessage());
@@ -98,7 +103,7 @@ public final class ServerClient {
     }
 
     /** A "no leader" error is retryable, because the server did nothing. */
-    private static RuntimeException refusal(Method<?, ?> method, String text) {
+    private static RuntimeException remoteError(Method<?, ?> method, String text) {
         if (text.contains(LeaderHold.NO_LEADER)) {
             return new TryAgainException(LeaderHold.NO_LEADER);
         }

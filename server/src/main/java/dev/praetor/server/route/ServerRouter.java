@@ -2,7 +2,15 @@ package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.auth.GuardedCalls;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.Routing;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.server.dispatch.GuardedCalls;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.dispatch.Services;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,12 +55,12 @@ public final class ServerRouter implements Router {
         Services.Registered<Q, R> registered;
         try {
             registered = services.find(method);
-        } catch (RpcException refusal) {
-            return Reply.failed(refusal);
+        } catch (RpcException rejection) {
+            return Reply.failed(rejection);
         }
         Supplier<Reply<RpcResponse<R>>> here = () -> callHere(registered.service(), method.routing(), request);
         ServerClient other = leader;
-        return placement.answer(
+        return placement.dispatch(
                 method.routing(),
                 request,
                 here,
@@ -63,11 +71,11 @@ public final class ServerRouter implements Router {
     private <Q, R> Reply<RpcResponse<R>> callHere(ServiceMethod<Q, R> service, Routing<Q> routing, Q request) {
         Function<? super Q, String> token = routing.token();
         if (token == null) {
-            return guard.openCall(service, request);
+            return guard.callWithoutToken(service, request);
         }
         QueryOptions options = routing.optionsOf(request);
         return options != null && options.minQueryIndex() != 0
-                ? guard.waitingRead(service, request, token.apply(request))
+                ? guard.blockingQuery(service, request, token.apply(request))
                 : guard.call(service, request, token.apply(request));
     }
 

@@ -5,9 +5,11 @@ import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
-import dev.praetor.server.auth.GuardedCalls;
-import dev.praetor.server.auth.HeldPermissions;
-import dev.praetor.server.auth.StreamTokens;
+import dev.praetor.protocol.Routing;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.server.dispatch.GuardedCalls;
+import dev.praetor.server.dispatch.HeldPermissions;
+import dev.praetor.server.dispatch.StreamTokens;
 import java.util.function.Supplier;
 
 /** Admits change streams. Any server serves them from its own state once it has seen a leader. Thread-safe. */
@@ -36,10 +38,10 @@ public final class StreamAdmission {
      * @param end notified when the permissions are no longer valid, possibly before the reply completes
      * @return fails with {@link RpcException} if the stream is rejected
      */
-    public Reply<HeldPermissions> admit(String datacenter, String token, HeldPermissions.End end) {
+    public Reply<HeldPermissions> admit(String datacenter, String token, HeldPermissions.EndListener end) {
         Supplier<Reply<HeldPermissions>> here = () -> tokens.hold(guard, token, end);
         DCSpecificRequest request = new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", STALE);
-        return placement.answer(
+        return placement.dispatch(
                 ROUTING, request, here, here, other -> Reply.failed(new RpcException(DatacenterCalls.NO_PATH)));
     }
 }

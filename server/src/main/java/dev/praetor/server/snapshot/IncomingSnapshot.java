@@ -2,9 +2,9 @@ package dev.praetor.server.snapshot;
 
 import dev.praetor.model.snapshot.SnapshotMeta;
 import dev.praetor.state.snapshot.StateCheck;
-import dev.praetor.state.snapshot.StateException;
 import dev.praetor.state.snapshot.archive.ArchiveException;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
+import dev.praetor.state.snapshot.format.StateException;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -43,7 +43,7 @@ final class IncomingSnapshot implements AutoCloseable {
             ArchiveReader.Contents contents;
             try (OutputStream copy = Files.newOutputStream(file);
                     InputStream copied =
-                            new TeeInputStream(source, copy, Files.getFileStore(file), settings.leastRoom())) {
+                            new TeeInputStream(source, copy, Files.getFileStore(file), settings.minFreeBytes())) {
                 contents = ArchiveReader.read(copied, problem::check);
             }
             require(contents, problem, settings);
@@ -81,9 +81,9 @@ final class IncomingSnapshot implements AutoCloseable {
         if (!problem.text.isEmpty()) {
             throw new ArchiveException(RAFT_ERROR + "failed to restore snapshot: " + problem.text);
         }
-        if (contents.stateSize() > settings.largestState()) {
+        if (contents.stateSize() > settings.maxStateBytes()) {
             throw new ArchiveException(RAFT_ERROR + "the state of " + contents.stateSize()
-                    + " bytes does not fit into the memory of this server (" + settings.largestState() + " bytes)");
+                    + " bytes exceeds this server's memory limit (" + settings.maxStateBytes() + " bytes)");
         }
     }
 
@@ -120,14 +120,14 @@ final class IncomingSnapshot implements AutoCloseable {
 
         private final OutputStream copy;
         private final FileStore store;
-        private final long leastRoom;
+        private final long minFreeBytes;
         private long sinceSpaceCheck = SPACE_CHECK_BYTES;
 
-        TeeInputStream(InputStream source, OutputStream copy, FileStore store, long leastRoom) {
+        TeeInputStream(InputStream source, OutputStream copy, FileStore store, long minFreeBytes) {
             super(source);
             this.copy = copy;
             this.store = store;
-            this.leastRoom = leastRoom;
+            this.minFreeBytes = minFreeBytes;
         }
 
         @Override
@@ -152,7 +152,7 @@ final class IncomingSnapshot implements AutoCloseable {
 
         private void requireFreeSpace() throws IOException {
             long room = store.getUsableSpace();
-            if (room < leastRoom) {
+            if (room < minFreeBytes) {
                 throw new IOException(
                         "not enough disk space to receive the snapshot: " + room + " bytes left on " + store);
             }

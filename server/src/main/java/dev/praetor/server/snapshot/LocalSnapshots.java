@@ -14,7 +14,7 @@ import dev.praetor.model.snapshot.SnapshotMeta;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.MsgpackWriter;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.watch.MetaSource;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.snapshot.StateStreamWriter;

@@ -3,12 +3,12 @@ package dev.praetor.server.snapshot;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.snapshot.SnapshotRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.TryAgainException;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.SnapshotExchange;
-import dev.praetor.server.ServerLinks;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.TryAgainException;
+import dev.praetor.server.cluster.ServerLinks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.Executor;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param archives opens the connections
  * @param threads runs each task on its own thread, since tasks may block for a long time
  */
-record RemoteSnapshots(ServerLinks.Archives archives, Executor threads) {
+record RemoteSnapshots(ServerLinks.SnapshotDialer archives, Executor threads) {
 
     /**
      * Requests a snapshot from a server.
@@ -36,16 +36,16 @@ record RemoteSnapshots(ServerLinks.Archives archives, Executor threads) {
                 return;
             }
             try {
-                SnapshotMessages.ask(exchange, request, SnapshotRequest.SAVE);
+                SnapshotMessages.writeRequest(exchange, request, SnapshotRequest.SAVE);
                 exchange.output().close();
-                reply.succeed(new SavedSnapshot(SnapshotMessages.answer(exchange), out -> {
+                reply.succeed(new SavedSnapshot(SnapshotMessages.readResponse(exchange), out -> {
                     try (exchange) {
                         exchange.input().transferTo(out);
                     }
                 }));
             } catch (IOException | RuntimeException failure) {
                 exchange.close();
-                reply.fail(refusal(failure));
+                reply.fail(rejection(failure));
             }
         });
         return reply;
@@ -61,12 +61,12 @@ record RemoteSnapshots(ServerLinks.Archives archives, Executor threads) {
             }
             try (exchange;
                     archive) {
-                SnapshotMessages.ask(exchange, request, SnapshotRequest.RESTORE);
+                SnapshotMessages.writeRequest(exchange, request, SnapshotRequest.RESTORE);
                 send(archive, exchange);
-                SnapshotMessages.answer(exchange);
+                SnapshotMessages.readResponse(exchange);
                 reply.succeed(SnapshotService.Restored.DONE);
             } catch (IOException | RuntimeException failure) {
-                reply.fail(refusal(failure));
+                reply.fail(rejection(failure));
             }
         });
         return reply;
@@ -96,7 +96,9 @@ record RemoteSnapshots(ServerLinks.Archives archives, Executor threads) {
         }
     }
 
-    private static RpcException refusal(Exception failure) {
-        return failure instanceof RpcException told ? told : new RpcException(String.valueOf(failure.getMessage()));
+    private static RpcException rejection(Exception failure) {
+        return failure instanceof RpcException notified
+                ? notified
+                : new RpcException(String.valueOf(failure.getMessage()));
     }
 }

@@ -6,7 +6,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.snapshot.RestoreSteps;
 import java.io.IOException;
 import java.io.InputStream;
@@ -85,7 +85,7 @@ public final class RestoreProposals {
         inFlight.add(problem);
         consensus
                 .apply(new Command(MessageType.RESTORE, step), term)
-                .whenDone(outcome -> problem.complete(Submission.fault(outcome)));
+                .whenDone(outcome -> problem.complete(Submission.error(outcome)));
     }
 
     /** Waits until no more than the given number of steps are in flight. */

@@ -3,9 +3,9 @@ package dev.praetor.server.snapshot;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.snapshot.SnapshotRequest;
+import dev.praetor.protocol.Routing;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.route.Placement;
-import dev.praetor.server.route.Routing;
-import dev.praetor.server.route.RpcException;
 import java.io.InputStream;
 import java.util.function.Function;
 
@@ -36,7 +36,7 @@ public record RoutedSnapshots(
 
     @Override
     public Reply<SavedSnapshot> save(SnapshotRequest request) {
-        return placement.answer(
+        return placement.dispatch(
                 SAVE,
                 request,
                 () -> here.save(request),
@@ -49,7 +49,7 @@ public record RoutedSnapshots(
         if (request.allowStale()) {
             return Reply.failed(new RpcException("stale not allowed for restore"));
         }
-        return placement.answer(
+        return placement.dispatch(
                 RESTORE,
                 request,
                 () -> here.restore(request, archive),

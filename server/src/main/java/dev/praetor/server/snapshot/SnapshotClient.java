@@ -2,9 +2,9 @@ package dev.praetor.server.snapshot;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.snapshot.SnapshotRequest;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.ServerLinks;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.route.ServerClient;
 import java.io.InputStream;
 import java.util.concurrent.Executor;
@@ -21,22 +21,22 @@ public final class SnapshotClient implements SnapshotService {
      * @param archives opens connections to servers
      * @param threads runs each task on its own thread, since tasks may block for a long time
      */
-    public SnapshotClient(ServerClient.Destination destination, ServerLinks.Archives archives, Executor threads) {
+    public SnapshotClient(ServerClient.Destination destination, ServerLinks.SnapshotDialer archives, Executor threads) {
         this.destination = destination;
         this.remote = new RemoteSnapshots(archives, threads);
     }
 
     @Override
     public Reply<SavedSnapshot> save(SnapshotRequest request) {
-        return there(server -> remote.save(server, request));
+        return onServer(server -> remote.save(server, request));
     }
 
     @Override
     public Reply<Restored> restore(SnapshotRequest request, InputStream archive) {
-        return there(server -> remote.restore(server, request, archive));
+        return onServer(server -> remote.restore(server, request, archive));
     }
 
-    private <T> Reply<T> there(Function<ServerAddress, Reply<T>> action) {
+    private <T> Reply<T> onServer(Function<ServerAddress, Reply<T>> action) {
         try {
             return action.apply(destination.server());
         } catch (RpcException nobody) {

@@ -21,12 +21,12 @@ public final class SnapshotConnections implements SnapshotRpcHandler {
 
     @Override
     public void serve(SnapshotExchange exchange) throws IOException {
-        SnapshotRequest request = SnapshotMessages.request(exchange);
+        SnapshotRequest request = SnapshotMessages.readRequest(exchange);
         switch (request.op()) {
             case SnapshotRequest.SAVE -> save(exchange, request);
             case SnapshotRequest.RESTORE -> restore(exchange, request);
             default ->
-                refuse(exchange, "unrecognized snapshot op '" + String.format("\\x%02x", request.op() & 0xFF) + "'");
+                reject(exchange, "unrecognized snapshot op '" + String.format("\\x%02x", request.op() & 0xFF) + "'");
         }
         exchange.output().close();
     }
@@ -34,25 +34,25 @@ public final class SnapshotConnections implements SnapshotRpcHandler {
     private void save(SnapshotExchange exchange, SnapshotRequest request) throws IOException {
         switch (await(service.save(request))) {
             case Outcome.Success<SavedSnapshot>(SavedSnapshot saved) -> {
-                SnapshotMessages.respond(exchange, new SnapshotResponse("", saved.meta()));
+                SnapshotMessages.writeResponse(exchange, new SnapshotResponse("", saved.meta()));
                 saved.archive().writeTo(exchange.output());
             }
             case Outcome.Failure<SavedSnapshot>(Throwable cause) ->
-                refuse(exchange, String.valueOf(cause.getMessage()));
+                reject(exchange, String.valueOf(cause.getMessage()));
         }
     }
 
     private void restore(SnapshotExchange exchange, SnapshotRequest request) throws IOException {
         switch (await(service.restore(request, exchange.input()))) {
             case Outcome.Success<SnapshotService.Restored> done ->
-                SnapshotMessages.respond(exchange, new SnapshotResponse("", QueryMetaCodec.ZERO));
+                SnapshotMessages.writeResponse(exchange, new SnapshotResponse("", QueryMetaCodec.ZERO));
             case Outcome.Failure<SnapshotService.Restored>(Throwable cause) ->
-                refuse(exchange, String.valueOf(cause.getMessage()));
+                reject(exchange, String.valueOf(cause.getMessage()));
         }
     }
 
-    private static void refuse(SnapshotExchange exchange, String text) throws IOException {
-        SnapshotMessages.respond(exchange, new SnapshotResponse(text, QueryMetaCodec.ZERO));
+    private static void reject(SnapshotExchange exchange, String text) throws IOException {
+        SnapshotMessages.writeResponse(exchange, new SnapshotResponse(text, QueryMetaCodec.ZERO));
     }
 
     private static <T> Outcome<T> await(Reply<T> reply) {

@@ -8,8 +8,8 @@ import dev.praetor.model.snapshot.SnapshotResponseCodec;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.SnapshotExchange;
-import dev.praetor.server.route.RpcException;
 import java.io.IOException;
 
 /** The headers that precede a snapshot archive (wire-rpc.md section 8). */
@@ -24,7 +24,7 @@ final class SnapshotMessages {
      *
      * @param operation overrides the operation in the request
      */
-    static void ask(SnapshotExchange exchange, SnapshotRequest request, int operation) throws IOException {
+    static void writeRequest(SnapshotExchange exchange, SnapshotRequest request, int operation) throws IOException {
         MsgpackWriter out = new MsgpackWriter();
         out.value(
                 new SnapshotRequest(request.datacenter(), request.token(), request.allowStale(), operation),
@@ -38,7 +38,7 @@ final class SnapshotMessages {
      *
      * @throws RpcException with the server's message if it rejected the request
      */
-    static QueryMeta answer(SnapshotExchange exchange) throws IOException {
+    static QueryMeta readResponse(SnapshotExchange exchange) throws IOException {
         SnapshotResponse response;
         try {
             response = new MsgpackReader(exchange.readValue(MAX_BYTES))
@@ -53,7 +53,7 @@ final class SnapshotMessages {
     }
 
     /** Reads a request. */
-    static SnapshotRequest request(SnapshotExchange exchange) throws IOException {
+    static SnapshotRequest readRequest(SnapshotExchange exchange) throws IOException {
         try {
             return new MsgpackReader(exchange.readValue(MAX_BYTES))
                     .value(SnapshotRequestCodec.INSTANCE, SnapshotRequestCodec.ZERO);
@@ -63,7 +63,7 @@ final class SnapshotMessages {
     }
 
     /** Sends a response and leaves the output open. */
-    static void respond(SnapshotExchange exchange, SnapshotResponse response) throws IOException {
+    static void writeResponse(SnapshotExchange exchange, SnapshotResponse response) throws IOException {
         MsgpackWriter out = new MsgpackWriter();
         out.value(response, SnapshotResponseCodec.INSTANCE);
         exchange.output().write(out.toByteArray());

@@ -7,7 +7,7 @@ import java.io.InputStream;
 /**
  * Saves and restores snapshots of the whole state (wire-rpc.md section 8). A request may be handled locally or
  * forwarded, transparently to the caller. Thread-safe and non-blocking. Failures are
- * {@link dev.praetor.server.route.RpcException}s with Consul's messages.
+ * {@link dev.praetor.protocol.RpcException}s with Consul's messages.
  */
 public interface SnapshotService {
 

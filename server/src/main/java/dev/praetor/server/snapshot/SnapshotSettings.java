@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param directory where a snapshot is stored during validation and restore; {@code null} for the system's temporary
  *     directory
- * @param largestState the maximum size of a restored state in bytes; a larger one is rejected before anything changes
- * @param leastRoom the disk space in bytes that an upload must leave free
+ * @param maxStateBytes the maximum size of a restored state in bytes; a larger one is rejected before anything changes
+ * @param minFreeBytes the disk space in bytes that an upload must leave free
  * @param saves the maximum number of concurrent saves
  */
-public record SnapshotSettings(@Nullable Path directory, long largestState, long leastRoom, int saves) {
+public record SnapshotSettings(@Nullable Path directory, long maxStateBytes, long minFreeBytes, int saves) {
 
     private static final long MIN_FREE_BYTES = 256L << 20;
     private static final int SAVES = 16;

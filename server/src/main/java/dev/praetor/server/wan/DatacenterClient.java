@@ -1,15 +1,15 @@
 package dev.praetor.server.wan;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.DatacenterCalls;
 import dev.praetor.server.route.LeaderHold;
-import dev.praetor.server.route.Method;
 import dev.praetor.server.route.PeerClient;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -52,10 +52,10 @@ public final class DatacenterClient implements DatacenterCalls {
         }
         Function<? super Q, String> token = method.routing().token();
         Duration timeout = times.of(method.routing().optionsOf(request));
-        Reply<RpcResponse<R>> answer = token != null && isLocal.test(token.apply(request))
-                ? client.askWithoutToken(server, method, request, timeout)
-                : client.ask(server, method, request, timeout);
-        return answer.otherwise(cause -> {
+        Reply<RpcResponse<R>> response = token != null && isLocal.test(token.apply(request))
+                ? client.exchangeWithoutToken(server, method, request, timeout)
+                : client.exchange(server, method, request, timeout);
+        return response.otherwise(cause -> {
             if (cause instanceof CallFailedException failed) {
                 datacenters.failed(server);
                 return Reply.failed(new RpcException(failed.prefixed()));

@@ -3,8 +3,8 @@ package dev.praetor.server.wan;
 import dev.praetor.base.time.Timers;
 import dev.praetor.gossip.Pool;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.Pools;
-import dev.praetor.server.ServerLinks;
+import dev.praetor.server.cluster.Pools;
+import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.members.ServerRebalancer;
 import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.DatacenterCalls;
@@ -19,12 +19,12 @@ import java.util.random.RandomGenerator;
 public final class DatacenterRoutes implements AutoCloseable {
 
     private final Datacenters datacenters;
-    private final ServerLinks.Archives archives;
+    private final ServerLinks.SnapshotDialer archives;
     private final DatacenterCalls calls;
     private final Runnable stop;
 
     private DatacenterRoutes(
-            Datacenters datacenters, ServerLinks.Archives archives, DatacenterCalls calls, Runnable stop) {
+            Datacenters datacenters, ServerLinks.SnapshotDialer archives, DatacenterCalls calls, Runnable stop) {
         this.datacenters = datacenters;
         this.archives = archives;
         this.calls = calls;
@@ -36,7 +36,7 @@ public final class DatacenterRoutes implements AutoCloseable {
         return new DatacenterRoutes(
                 new Datacenters(datacenter),
                 server -> {
-                    throw new IllegalStateException("no network to " + server.hostAndPort());
+                    throw new IllegalStateException("no network connection to " + server.hostAndPort());
                 },
                 new Unconnected(),
                 () -> {});
@@ -69,12 +69,12 @@ public final class DatacenterRoutes implements AutoCloseable {
         Pool wan = pools.wan();
         if (wan != null) {
             pools.wanEvents().add(datacenters);
-            datacenters.look(wan.members());
-            rebalancing.begin();
+            datacenters.addMembers(wan.members());
+            rebalancing.start();
         }
         return new DatacenterRoutes(
                 datacenters,
-                links.archives(),
+                links.snapshots(),
                 new DatacenterClient(datacenters, client, times, isLocal),
                 rebalancing::close);
     }

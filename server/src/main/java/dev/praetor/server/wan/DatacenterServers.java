@@ -20,11 +20,11 @@ record DatacenterServers(Datacenters datacenters, String name, RandomGenerator r
 
     @Override
     public void prefer(ServerAddress server) {
-        datacenters.answered(server);
+        datacenters.markResponsive(server);
     }
 
     @Override
-    public void fellSilent() {
-        datacenters.fellSilent(name);
+    public void noneResponded() {
+        datacenters.markUnresponsive(name);
     }
 }

@@ -2,11 +2,11 @@ package dev.praetor.server.wan;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.snapshot.SnapshotRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.TryAgainException;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.ServerLinks;
+import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.route.DatacenterCalls;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.TryAgainException;
 import dev.praetor.server.snapshot.SavedSnapshot;
 import dev.praetor.server.snapshot.SnapshotClient;
 import dev.praetor.server.snapshot.SnapshotService;
@@ -29,14 +29,16 @@ final class DatacenterSnapshots implements SnapshotService {
     /**
      * @param threads runs each task on its own thread, since tasks may block for a long time
      */
-    DatacenterSnapshots(Datacenters datacenters, String datacenter, ServerLinks.Archives archives, Executor threads) {
+    DatacenterSnapshots(
+            Datacenters datacenters, String datacenter, ServerLinks.SnapshotDialer archives, Executor threads) {
         this.datacenters = datacenters;
         this.datacenter = datacenter;
         this.client = new SnapshotClient(this::server, archives, threads);
     }
 
     private ServerAddress server() {
-        List<ServerAddress> servers = datacenters.isSilent(datacenter) ? List.of() : datacenters.servers(datacenter);
+        List<ServerAddress> servers =
+                datacenters.isUnresponsive(datacenter) ? List.of() : datacenters.servers(datacenter);
         if (servers.isEmpty()) {
             throw new RpcException(DatacenterCalls.NO_PATH);
         }
@@ -45,15 +47,15 @@ final class DatacenterSnapshots implements SnapshotService {
 
     @Override
     public Reply<SavedSnapshot> save(SnapshotRequest request) {
-        return client.save(request).otherwise(DatacenterSnapshots::refused);
+        return client.save(request).otherwise(DatacenterSnapshots::failure);
     }
 
     @Override
     public Reply<Restored> restore(SnapshotRequest request, InputStream archive) {
-        return client.restore(request, archive).otherwise(DatacenterSnapshots::refused);
+        return client.restore(request, archive).otherwise(DatacenterSnapshots::failure);
     }
 
-    private static <T> Reply<T> refused(Throwable cause) {
+    private static <T> Reply<T> failure(Throwable cause) {
         String text = String.valueOf(cause.getMessage());
         return Reply.failed(
                 cause instanceof TryAgainException

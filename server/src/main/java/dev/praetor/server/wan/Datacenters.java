@@ -5,10 +5,10 @@ import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.route.DatacenterCalls;
-import dev.praetor.server.route.RpcException;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -29,7 +29,7 @@ public final class Datacenters implements PoolListener {
     }
 
     /** Adds the pool's existing members. */
-    void look(List<Member> members) {
+    void addMembers(List<Member> members) {
         for (Member member : members) {
             if (member.status() != MemberStatus.LEFT) {
                 member(new MemberEvent(MemberEvent.Kind.UPDATED, member));
@@ -67,16 +67,16 @@ public final class Datacenters implements PoolListener {
         if (ring == null) {
             throw new RpcException(DatacenterCalls.NO_PATH);
         }
-        if (ring.isSilent()) {
+        if (ring.isUnresponsive()) {
             throw new RpcException("Remote DC has no server currently reachable");
         }
         return ring.first();
     }
 
     /** Returns whether none of a datacenter's servers has responded recently. */
-    synchronized boolean isSilent(String name) {
+    synchronized boolean isUnresponsive(String name) {
         ServerRing ring = others.get(name);
-        return ring != null && ring.isSilent();
+        return ring != null && ring.isUnresponsive();
     }
 
     /** Records a failed RPC to a server. */
@@ -88,7 +88,7 @@ public final class Datacenters implements PoolListener {
     }
 
     /** Records that a server responded. */
-    synchronized void answered(ServerAddress server) {
+    synchronized void markResponsive(ServerAddress server) {
         ServerRing ring = others.get(server.datacenter());
         if (ring != null) {
             ring.prefer(server);
@@ -96,10 +96,10 @@ public final class Datacenters implements PoolListener {
     }
 
     /** Records that none of a datacenter's servers responded. */
-    synchronized void fellSilent(String name) {
+    synchronized void markUnresponsive(String name) {
         ServerRing ring = others.get(name);
         if (ring != null) {
-            ring.fellSilent();
+            ring.markUnresponsive();
         }
     }
 

@@ -9,11 +9,11 @@ import java.util.List;
 final class ServerRing {
 
     private final List<ServerMember> order = new ArrayList<>();
-    private boolean silent;
+    private boolean unresponsive;
 
     /** Adds or updates a server and marks the datacenter as reachable again. A new server goes last. */
     void put(ServerMember server) {
-        silent = false;
+        unresponsive = false;
         for (int place = 0; place < order.size(); place++) {
             if (order.get(place).name().equals(server.name())) {
                 order.set(place, server);
@@ -46,7 +46,7 @@ final class ServerRing {
 
     /** Moves a server that responded to the front. */
     void prefer(ServerAddress server) {
-        silent = false;
+        unresponsive = false;
         for (int place = 0; place < order.size(); place++) {
             if (order.get(place).rpcAddress().equals(server)) {
                 order.addFirst(order.remove(place));
@@ -56,12 +56,12 @@ final class ServerRing {
     }
 
     /** Records that no server responded. */
-    void fellSilent() {
-        silent = true;
+    void markUnresponsive() {
+        unresponsive = true;
     }
 
-    boolean isSilent() {
-        return silent;
+    boolean isUnresponsive() {
+        return unresponsive;
     }
 
     boolean isEmpty() {

@@ -1,10 +1,10 @@
 package dev.praetor.server.wan;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.route.DatacenterCalls;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 
 /** The RPC client of a server that knows no other datacenters. */

@@ -1,6 +1,6 @@
 package dev.praetor.server.watch;
 
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.state.Indexed;
 
 /**

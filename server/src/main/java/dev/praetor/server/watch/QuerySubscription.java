@@ -4,7 +4,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.state.Indexed;
 import org.jspecify.annotations.Nullable;
 
@@ -64,11 +64,11 @@ public final class QuerySubscription<T> implements AutoCloseable {
         }
         switch (outcome) {
             case Outcome.Failure<RpcResponse<Indexed<T>>>(Throwable cause) -> follower.failed(cause);
-            case Outcome.Success<RpcResponse<Indexed<T>>>(RpcResponse<Indexed<T>> answer) -> {
+            case Outcome.Success<RpcResponse<Indexed<T>>>(RpcResponse<Indexed<T>> response) -> {
                 // The index is unchanged if the query merely timed out.
-                if (Long.compareUnsigned(answer.value().index(), seen) > 0) {
-                    seen = answer.value().index();
-                    follower.changed(answer);
+                if (Long.compareUnsigned(response.value().index(), seen) > 0) {
+                    seen = response.value().index();
+                    follower.changed(response);
                 }
                 engine.execute(this::next);
             }

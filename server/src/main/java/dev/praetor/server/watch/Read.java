@@ -3,7 +3,6 @@ package dev.praetor.server.watch;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.request.QueryMeta;
-import dev.praetor.server.auth.AclFilter;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.state.interest.Query;
 import java.util.Map;
@@ -12,7 +11,7 @@ import java.util.Map;
  * Describes an endpoint's read.
  *
  * @param query the query to evaluate, shared by all callers with the same query
- * @param sight the ACL filter, shared by all callers with the same permissions
+ * @param viewRule the ACL filter, shared by all callers with the same permissions
  * @param rule the request's own filter, applied after the ACL filter and shared by all callers with the same rule
  * @param assembly builds each caller's response from the data
  * @param listing whether the result can have any number of rows and so must not be built on an event loop
@@ -20,7 +19,7 @@ import java.util.Map;
  */
 public record Read<T, V, R>(
         Query<T> query,
-        ViewRule<T, T> sight,
+        ViewRule<T, T> viewRule,
         ViewRule<T, V> rule,
         Assembly<V, R> assembly,
         boolean listing,
@@ -60,26 +59,27 @@ public record Read<T, V, R>(
      * Returns this read with ACL filtering. ACLs apply before the rule, so that a filter cannot probe hidden data
      * (semantics.md 4.15). Only a caller that supplied a token is told that results were filtered.
      */
-    public Read<T, V, R> seenBy(Permissions rights, AclFilter<T> hiding) {
+    public Read<T, V, R> seenBy(Permissions permissions, AclFilter<T> hiding) {
         Assembly<V, R> reporting =
-                rights.isNamed() ? assembly : (data, meta) -> assembly.reply(data, meta.filteredByAcls(false));
-        return new Read<>(query, hiding.sightOf(rights.authorizer()), rule, reporting, listing, rights.atOnce());
+                permissions.hasToken() ? assembly : (data, meta) -> assembly.reply(data, meta.filteredByAcls(false));
+        return new Read<>(
+                query, hiding.viewFor(permissions.authorizer()), rule, reporting, listing, permissions.nonBlocking());
     }
 
     /**
      * For a query that filters by node metadata before ACLs are applied. Whether rows were hidden would then reveal the metadata of hidden nodes, so a token
      * that cannot read every node is always told that the result may be incomplete.
      */
-    public Read<T, V, R> filteredByNodeMeta(Permissions rights, Map<String, String> nodeMeta) {
-        if (nodeMeta.isEmpty() || rights.authorizer().allowsAll(Resource.NODE, Access.READ)) {
+    public Read<T, V, R> filteredByNodeMeta(Permissions permissions, Map<String, String> nodeMeta) {
+        if (nodeMeta.isEmpty() || permissions.authorizer().allowsAll(Resource.NODE, Access.READ)) {
             return this;
         }
         Assembly<V, R> flagged = (data, meta) -> assembly.reply(data, meta.filteredByAcls(true));
-        return new Read<>(query, sight, rule, flagged, listing, atOnce);
+        return new Read<>(query, viewRule, rule, flagged, listing, atOnce);
     }
 
     /** Returns this read for a caller that has already been authorized to see the whole result. */
-    public Read<T, V, R> allowedBy(Permissions rights) {
-        return new Read<>(query, sight, rule, assembly, listing, rights.atOnce());
+    public Read<T, V, R> allowedBy(Permissions permissions) {
+        return new Read<>(query, viewRule, rule, assembly, listing, permissions.nonBlocking());
     }
 }

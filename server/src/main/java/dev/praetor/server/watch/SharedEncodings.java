@@ -1,6 +1,6 @@
 package dev.praetor.server.watch;
 
-import dev.praetor.server.route.Encodings;
+import dev.praetor.protocol.Encodings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -38,7 +38,7 @@ final class SharedEncodings implements Encodings {
 
     @Override
     public byte[] get(Object form, Supplier<byte[]> encoder) {
-        Encoded made;
+        Encoded created;
         synchronized (this) {
             for (Encoded each : forms) {
                 if (each.form.equals(form)) {
@@ -46,18 +46,18 @@ final class SharedEncodings implements Encodings {
                     return each.bytes;
                 }
             }
-            made = new Encoded(this, form, encoder.get());
-            forms.add(made);
+            created = new Encoded(this, form, encoder.get());
+            forms.add(created);
             if (!released) {
-                cache.keep(made);
+                cache.keep(created);
             }
         }
         cache.trim();
-        return made.bytes;
+        return created.bytes;
     }
 
     @Override
-    public synchronized boolean holds(Object form) {
+    public synchronized boolean contains(Object form) {
         return forms.stream().anyMatch(each -> each.form.equals(form));
     }
 

@@ -110,7 +110,7 @@ final class Subscription<T> {
 
     /** Returns the result for the latest snapshot if it is cached, otherwise {@code null}. */
     @Nullable
-    Evaluation<T> atHand() {
+    Evaluation<T> cached() {
         Evaluation<T> known = evaluation;
         return known != null && holds(known, engine.snapshot()) ? known : null;
     }
@@ -200,24 +200,24 @@ final class Subscription<T> {
      * Returns the view for a sight and a rule, creating it if needed. Returns {@code null} if this subscription is
      * closed.
      */
-    synchronized <V> @Nullable View<T, V> acquire(ViewRule<T, T> sight, ViewRule<T, V> rule) {
+    synchronized <V> @Nullable View<T, V> acquire(ViewRule<T, T> viewRule, ViewRule<T, V> rule) {
         if (closed) {
             return null;
         }
-        View<T, V> known = find(sight, rule);
+        View<T, V> known = find(viewRule, rule);
         if (known != null) {
             return known;
         }
-        View<T, V> made = new View<>(engine, this, sight, rule);
-        views.add(made);
-        return made;
+        View<T, V> created = new View<>(engine, this, viewRule, rule);
+        views.add(created);
+        return created;
     }
 
     /** Returns the view for a sight and a rule, if it exists. */
     @SuppressWarnings("unchecked") // Equal rules have the same result type.
-    <V> @Nullable View<T, V> find(ViewRule<T, T> sight, ViewRule<T, V> rule) {
+    <V> @Nullable View<T, V> find(ViewRule<T, T> viewRule, ViewRule<T, V> rule) {
         for (View<T, ?> view : views) {
-            if (view.is(sight, rule)) {
+            if (view.is(viewRule, rule)) {
                 return (View<T, V>) view;
             }
         }
@@ -274,12 +274,12 @@ final class Subscription<T> {
             return;
         }
         @Unsigned long index = now.found().index();
-        answer(take(waiter -> waiter.exceededBy(index)));
+        response(take(waiter -> waiter.exceededBy(index)));
     }
 
     /** Responds to the matching waiters with the current result. Runs on the engine's executor. */
     void release(Predicate<Waiter<?, ?>> condition) {
-        answer(take(condition));
+        response(take(condition));
     }
 
     private List<Waiter<?, ?>> take(Predicate<Waiter<?, ?>> condition) {
@@ -300,13 +300,13 @@ final class Subscription<T> {
     }
 
     /** Consistent reads share a single leadership check. */
-    private void answer(List<Waiter<?, ?>> waiters) {
+    private void response(List<Waiter<?, ?>> waiters) {
         List<Waiter<?, ?>> consistent = new ArrayList<>(0);
         for (Waiter<?, ?> waiter : waiters) {
             if (waiter.consistent()) {
                 consistent.add(waiter);
             } else {
-                engine.answer(waiter);
+                engine.response(waiter);
             }
         }
         if (!consistent.isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.praetor.server.watch;
 
 import dev.praetor.model.filter.FilterSize;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.RpcResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,14 +22,14 @@ final class View<T, V> {
 
     private final Watches engine;
     private final Subscription<T> subscription;
-    private final ViewRule<T, T> sight;
+    private final ViewRule<T, T> viewRule;
     private final ViewRule<T, V> rule;
     private volatile @Nullable Seen<T, V> seen;
 
-    View(Watches engine, Subscription<T> subscription, ViewRule<T, T> sight, ViewRule<T, V> rule) {
+    View(Watches engine, Subscription<T> subscription, ViewRule<T, T> viewRule, ViewRule<T, V> rule) {
         this.engine = engine;
         this.subscription = subscription;
-        this.sight = sight;
+        this.viewRule = viewRule;
         this.rule = rule;
     }
 
@@ -45,7 +45,7 @@ final class View<T, V> {
 
     /** Returns whether this view has the given sight and rule. */
     boolean is(ViewRule<?, ?> wantedSight, ViewRule<?, ?> wantedRule) {
-        return sight.equals(wantedSight) && rule.equals(wantedRule);
+        return viewRule.equals(wantedSight) && rule.equals(wantedRule);
     }
 
     Subscription<T> subscription() {
@@ -55,27 +55,27 @@ final class View<T, V> {
     /** Returns the combined length of the query and filters, in characters. */
     int questionLength() {
         return subscription.query().toString().length()
-                + sight.toString().length()
+                + viewRule.toString().length()
                 + rule.toString().length();
     }
 
     /** The heap taken by the result, the compiled filter and the permissions, which may outlive the policies they came from. */
     long retainedBytes() {
-        return subscription.resultBytes() + sight.retainedBytes() + FilterSize.of(rule.toString());
+        return subscription.resultBytes() + viewRule.retainedBytes() + FilterSize.of(rule.toString());
     }
 
     /** Returns whether the filtered result for the latest snapshot is cached. */
     boolean isCurrent() {
         Seen<T, V> known = seen;
-        Evaluation<T> newest = subscription.atHand();
+        Evaluation<T> newest = subscription.cached();
         return known != null && newest != null && known.of(newest);
     }
 
-    <R> RpcResponse<R> answer(Read.Assembly<V, R> assembly) {
-        return answer(subscription.current(), assembly);
+    <R> RpcResponse<R> response(Read.Assembly<V, R> assembly) {
+        return response(subscription.current(), assembly);
     }
 
-    <R> RpcResponse<R> answer(Evaluation<T> evaluation, Read.Assembly<V, R> assembly) {
+    <R> RpcResponse<R> response(Evaluation<T> evaluation, Read.Assembly<V, R> assembly) {
         Seen<T, V> now = see(evaluation);
         return new RpcResponse<>(
                 assembly.reply(
@@ -90,26 +90,26 @@ final class View<T, V> {
             return known;
         }
         T value = evaluation.found().value();
-        T allowed = sight.see(value);
+        T allowed = viewRule.see(value);
         V data = rule.see(allowed);
         SharedEncodings encodings = data == value ? evaluation.encodings() : engine.newEncodings();
         return remember(new Seen<>(evaluation, data, allowed != value, encodings));
     }
 
-    private synchronized Seen<T, V> remember(Seen<T, V> made) {
+    private synchronized Seen<T, V> remember(Seen<T, V> created) {
         Seen<T, V> known = seen;
         if (known == null) {
-            seen = made;
-            return made;
+            seen = created;
+            return created;
         }
-        if (known.of(made.source())) {
+        if (known.of(created.source())) {
             return known;
         }
-        if (Long.compareUnsigned(known.source().at(), made.source().at()) <= 0) {
-            seen = made;
+        if (Long.compareUnsigned(known.source().at(), created.source().at()) <= 0) {
+            seen = created;
             release(known);
         }
-        return made;
+        return created;
     }
 
     /** Releases the view's own outdated encodings. The subscription manages those of the unfiltered result. */

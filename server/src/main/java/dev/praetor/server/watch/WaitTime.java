@@ -15,8 +15,8 @@ final class WaitTime {
      * Returns the requested time (or the default if it is not positive), capped at the maximum, plus up to a sixteenth
      * as jitter so that queries parked together do not return together.
      */
-    static Duration of(Duration asked, QueryTimes times, RandomGenerator random) {
-        Duration wait = times.of(asked);
+    static Duration of(Duration requested, QueryTimes times, RandomGenerator random) {
+        Duration wait = times.of(requested);
         return wait.plusNanos((long) (random.nextDouble() * (wait.toNanos() / JITTER_FRACTION)));
     }
 }

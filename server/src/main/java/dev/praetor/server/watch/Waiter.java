@@ -5,7 +5,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -88,16 +88,16 @@ final class Waiter<V, R> {
     }
 
     /** Responds with the view's current result. Called with no lock held. */
-    void answer() {
+    void response() {
         stop();
-        RpcResponse<R> answer;
+        RpcResponse<R> response;
         try {
-            answer = view.answer(assembly);
+            response = view.response(assembly);
         } catch (RuntimeException failure) {
             reply.fail(failure);
             return;
         }
-        reply.succeed(answer);
+        reply.succeed(response);
     }
 
     void fail(Throwable cause) {

@@ -10,9 +10,9 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
@@ -141,12 +141,12 @@ public final class Watches implements CommitListener {
      * Delivers a query's current result and every change until the returned handle is closed. Evaluation is shared with
      * identical reads and followers.
      *
-     * @param sight the follower's ACL filter
+     * @param viewRule the follower's ACL filter
      */
-    public <T> QuerySubscription<T> follow(Query<T> query, ViewRule<T, T> sight, QuerySubscriber<T> follower) {
+    public <T> QuerySubscription<T> follow(Query<T> query, ViewRule<T, T> viewRule, QuerySubscriber<T> follower) {
         Read<T, T, Indexed<T>> read = new Read<>(
                 query,
-                sight,
+                viewRule,
                 new ViewRule.Everything<>(),
                 (value, meta) -> new Indexed<>(meta.index(), value),
                 true,
@@ -159,7 +159,7 @@ public final class Watches implements CommitListener {
     /** Returns whether the caller's filtered result is cached. */
     private <T, V> boolean isCached(Read<T, V, ?> read) {
         Subscription<T> known = find(read.query());
-        View<T, V> view = known == null ? null : known.find(read.sight(), read.rule());
+        View<T, V> view = known == null ? null : known.find(read.viewRule(), read.rule());
         return view != null && view.isCurrent();
     }
 
@@ -179,8 +179,8 @@ public final class Watches implements CommitListener {
 
     private <T, V, R> RpcResponse<R> plain(Read<T, V, R> read) {
         Subscription<T> known = find(read.query());
-        View<T, V> view = known == null ? null : known.find(read.sight(), read.rule());
-        if (view == null && !recent.seenBefore(Objects.hash(read.query(), read.sight(), read.rule()))) {
+        View<T, V> view = known == null ? null : known.find(read.viewRule(), read.rule());
+        if (view == null && !recent.seenBefore(Objects.hash(read.query(), read.viewRule(), read.rule()))) {
             return once(
                     read,
                     known == null ? evaluate(read.query()) : known.current().found());
@@ -190,12 +190,12 @@ public final class Watches implements CommitListener {
             keepIdle(view);
         }
         view.read = true;
-        return view.answer(read.assembly());
+        return view.response(read.assembly());
     }
 
     @SuppressWarnings("ReferenceEquality") // A sight that filters nothing returns the same instance.
     private <T, V, R> RpcResponse<R> once(Read<T, V, R> read, Indexed<T> found) {
-        T allowed = read.sight().see(found.value());
+        T allowed = read.viewRule().see(found.value());
         QueryMeta meta = meta(found.index()).filteredByAcls(allowed != found.value());
         return new RpcResponse<>(read.assembly().reply(read.rule().see(allowed), meta), Encodings.NONE);
     }
@@ -215,19 +215,19 @@ public final class Watches implements CommitListener {
             Evaluation<T> now = subscription.current();
             if (options.minQueryIndex() == 0 || waiter.exceededBy(now.found().index())) {
                 keepIdle(view);
-                return Reply.of(view.answer(now, read.assembly()));
+                return Reply.of(view.response(now, read.assembly()));
             }
             waiter.start(timers, WaitTime.of(options.maxQueryTime(), settings.queryTimes(), random));
             switch (subscription.park(waiter)) {
                 case PARKED -> {
                     if (isDue(waiter, subscription) && subscription.unpark(waiter)) {
-                        waiter.answer();
+                        waiter.response();
                     }
                     return waiter.reply();
                 }
                 case EXPIRED -> {
                     keepIdle(view);
-                    waiter.answer();
+                    waiter.response();
                     return waiter.reply();
                 }
                 case VIEW_CLOSED -> waiter.stop();
@@ -251,7 +251,7 @@ public final class Watches implements CommitListener {
         while (true) {
             Subscription<T> subscription =
                     (Subscription<T>) subscriptions.computeIfAbsent(read.query(), this::subscribe);
-            View<T, V> view = subscription.acquire(read.sight(), read.rule());
+            View<T, V> view = subscription.acquire(read.viewRule(), read.rule());
             if (view != null) {
                 return view;
             }
@@ -314,7 +314,7 @@ public final class Watches implements CommitListener {
     }
 
     /** Returns the current metrics. */
-    public WatchMetrics figures() {
+    public WatchMetrics metrics() {
         int waiters = 0;
         int views = 0;
         for (Subscription<?> subscription : subscriptions.values()) {
@@ -330,7 +330,7 @@ public final class Watches implements CommitListener {
             if (waiter.consistent()) {
                 confirm(List.of(waiter));
             } else {
-                answer(waiter);
+                response(waiter);
             }
         });
     }
@@ -342,14 +342,14 @@ public final class Watches implements CommitListener {
                 waiters.forEach(waiter -> waiter.fail(cause));
                 return;
             }
-            waiters.forEach(this::answer);
+            waiters.forEach(this::response);
         });
     }
 
     /** Responds to one waiter. An exception from its consumer must not affect the other waiters. */
-    void answer(Waiter<?, ?> waiter) {
+    void response(Waiter<?, ?> waiter) {
         try {
-            waiter.answer();
+            waiter.response();
         } catch (RuntimeException failure) {
             Tasks.failed("watches", failure);
         }

@@ -8,10 +8,10 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.TxnMethods;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
 import dev.praetor.state.StateSnapshot;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -44,7 +44,7 @@ final class AclServer implements AutoCloseable {
     }
 
     TxnResponse txn(String secret, String... operations) {
-        return call(Methods.TXN_APPLY, secret, "'Ops': [" + String.join(",", operations) + "]");
+        return call(TxnMethods.APPLY, secret, "'Ops': [" + String.join(",", operations) + "]");
     }
 
     ACLPolicy policy(String rules) {

@@ -3,7 +3,6 @@ package dev.praetor.server.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.model.acl.ACLAuthorizationRequest;
 import dev.praetor.model.acl.ACLLink;
 import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLPolicyBuilder;
@@ -13,17 +12,18 @@ import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenDeleteRequest;
 import dev.praetor.model.acl.ACLTokenSetRequest;
 import dev.praetor.model.acl.RemoteACLAuthorizationRequest;
+import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
-import dev.praetor.model.request.KVSRequest;
+import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.request.KeyListRequest;
 import dev.praetor.model.request.KeyRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.KvMethods;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Methods;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -46,21 +46,21 @@ class EnforcementTest {
 
     @Test
     void deniesReadsWithoutAValidToken() {
-        assertThat(server.refusal(Methods.KVS_GET, read("a", "", 0)))
+        assertThat(server.rejection(KvMethods.GET, read("a", "", 0)))
                 .isEqualTo(
                         "Permission denied: anonymous token lacks permission 'key:read' on \"a\". The anonymous token"
                                 + " is used implicitly when a request does not specify a token.");
-        assertThat(server.refusal(Methods.KVS_GET, read("a", "nobody's", 0))).isEqualTo("ACL not found");
+        assertThat(server.rejection(KvMethods.GET, read("a", "nobody's", 0))).isEqualTo("ACL not found");
     }
 
     @Test
     void enforcesTheTokensPolicy() {
         ACLToken token = token(policy("a", "key \"a\" { policy = \"write\" } key_prefix \"b/\" { policy = \"read\" }"));
         assertThat(put("a", token.secretId())).isTrue();
-        assertThat(server.refusal(Methods.KVS_APPLY, write("b/1", token.secretId())))
+        assertThat(server.rejection(KvMethods.APPLY, write("b/1", token.secretId())))
                 .isEqualTo("Permission denied: token with AccessorID '" + token.accessorId()
                         + "' lacks permission 'key:write' on \"b/1\"");
-        assertThat(server.call(Methods.KVS_GET, read("a", token.secretId(), 0)).entries())
+        assertThat(server.call(KvMethods.GET, read("a", token.secretId(), 0)).entries())
                 .hasSize(1);
     }
 
@@ -70,24 +70,24 @@ class EnforcementTest {
         put("a/2", ROOT);
         put("b/1", ROOT);
         ACLToken token = token(policy("a", "key \"a/2\" { policy = \"read\" }"));
-        IndexedDirEntries seen = server.call(Methods.KVS_LIST, read("", token.secretId(), 0));
+        IndexedDirEntries seen = server.call(KvMethods.LIST, read("", token.secretId(), 0));
         assertThat(seen.entries()).extracting(entry -> entry.key().utf8()).containsExactly("a/2");
         assertThat(seen.meta().resultsFilteredByAcls()).isTrue();
-        IndexedDirEntries all = server.call(Methods.KVS_LIST, read("", ROOT, 0));
+        IndexedDirEntries all = server.call(KvMethods.LIST, read("", ROOT, 0));
         assertThat(all.entries()).hasSize(3);
         assertThat(all.meta().resultsFilteredByAcls()).isFalse();
-        assertThat(server.call(Methods.KVS_LIST, read("", "", 0)).meta().resultsFilteredByAcls())
+        assertThat(server.call(KvMethods.LIST, read("", "", 0)).meta().resultsFilteredByAcls())
                 .as("not reported to anonymous callers")
                 .isFalse();
         KeyListRequest names = new KeyListRequest("", Bytes.EMPTY, Bytes.of("/"), options(token.secretId(), 0));
-        assertThat(server.call(Methods.KVS_LIST_KEYS, names).keys()).containsExactly(Bytes.of("a/"));
+        assertThat(server.call(KvMethods.LIST_KEYS, names).keys()).containsExactly(Bytes.of("a/"));
     }
 
     @Test
     void blockingQueryFailsWhenItsTokenIsDeleted() {
         ACLToken token = token(policy("a", "key \"a\" { policy = \"write\" }"));
         put("a", ROOT);
-        var waiting = server.start(Methods.KVS_GET, read("a", token.secretId(), index()));
+        var waiting = server.start(KvMethods.GET, read("a", token.secretId(), index()));
         assertThat(waiting.isDone()).isFalse();
         server.call(AclMethods.TOKEN_DELETE, new ACLTokenDeleteRequest(token.accessorId(), "", AS_ROOT));
         assertThat(waiting.error()).isEqualTo("ACL not found");
@@ -105,7 +105,7 @@ class EnforcementTest {
                         "",
                         AS_ROOT));
         put("a", ROOT);
-        var waiting = server.start(Methods.KVS_GET, read("a", token.secretId(), index()));
+        var waiting = server.start(KvMethods.GET, read("a", token.secretId(), index()));
         server.pass(Duration.ofSeconds(115));
         assertThat(waiting.isDone()).isFalse();
         server.pass(Duration.ofSeconds(7));
@@ -118,8 +118,8 @@ class EnforcementTest {
         put("a/2", ROOT);
         ACLPolicy policy = policy("a", "key \"a/1\" { policy = \"read\" }");
         ACLToken token = token(policy);
-        var waiting = server.start(Methods.KVS_LIST, read("a/", token.secretId(), index()));
-        var untouched = server.start(Methods.KVS_LIST, read("a/", ROOT, index()));
+        var waiting = server.start(KvMethods.LIST, read("a/", token.secretId(), index()));
+        var untouched = server.start(KvMethods.LIST, read("a/", ROOT, index()));
         assertThat(waiting.isDone()).isFalse();
         write(ACLPolicyBuilder.from(policy)
                 .rules("key_prefix \"a/\" { policy = \"read\" }")
@@ -137,8 +137,8 @@ class EnforcementTest {
         ACLToken first = token(policy("first", "key \"a/1\" { policy = \"read\" }"));
         ACLToken second = token(policy("second", "key \"a/2\" { policy = \"read\" }"));
         long index = index();
-        var ofFirst = server.start(Methods.KVS_LIST, read("a/", first.secretId(), index));
-        var ofSecond = server.start(Methods.KVS_LIST, read("a/", second.secretId(), index));
+        var ofFirst = server.start(KvMethods.LIST, read("a/", first.secretId(), index));
+        var ofSecond = server.start(KvMethods.LIST, read("a/", second.secretId(), index));
         put("a/3", ROOT);
         assertThat(ofFirst.value().entries())
                 .extracting(entry -> entry.key().utf8())
@@ -162,14 +162,14 @@ class EnforcementTest {
     }
 
     private boolean mayDo(String secret, String access, String key) {
-        List<ACLAuthorizationRequest> question = List.of(new ACLAuthorizationRequest("key", key, access));
-        return server.call(AclMethods.AUTHORIZE, new RemoteACLAuthorizationRequest("", question, options(secret, 0)))
+        List<ACLAuthorizationRequest> request = List.of(new ACLAuthorizationRequest("key", key, access));
+        return server.call(AclMethods.AUTHORIZE, new RemoteACLAuthorizationRequest("", request, options(secret, 0)))
                 .getFirst()
                 .allow();
     }
 
     private long index() {
-        return server.call(Methods.KVS_LIST, read("", ROOT, 0)).meta().index();
+        return server.call(KvMethods.LIST, read("", ROOT, 0)).meta().index();
     }
 
     private ACLPolicy policy(String name, String rules) {
@@ -190,7 +190,7 @@ class EnforcementTest {
     }
 
     private boolean put(String key, String token) {
-        server.call(Methods.KVS_APPLY, write(key, token));
+        server.call(KvMethods.APPLY, write(key, token));
         return true;
     }
 

@@ -6,7 +6,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.state.StateSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ class FollowerTokenResolverTest {
     private StateSnapshot replicated = acl.state();
     private boolean follows = true;
 
-    private final FollowerTokenResolver rights = new FollowerTokenResolver(
+    private final FollowerTokenResolver resolver = new FollowerTokenResolver(
             new StateTokenResolver(() -> replicated, acl.server.clock, "dc1", false),
             new FollowerTokenResolver.Leader() {
                 @Override
@@ -47,7 +47,7 @@ class FollowerTokenResolverTest {
 
     @Test
     void waitsUntilANewTokenIsReplicated() {
-        rights.ask(acl.secret("key 'k' { policy = 'read' }")).whenDone(outcomes::add);
+        resolver.resolveAsync(acl.secret("key 'k' { policy = 'read' }")).whenDone(outcomes::add);
         acl.server.pass(Duration.ofMillis(20));
         assertThat(outcomes).isEmpty();
         replicated = acl.state();
@@ -58,27 +58,27 @@ class FollowerTokenResolverTest {
 
     @Test
     void deniesAnUnknownTokenWithoutWaiting() {
-        rights.ask("unknown").whenDone(outcomes::add);
+        resolver.resolveAsync("unknown").whenDone(outcomes::add);
         assertThat(((Outcome.Failure<Permissions>) outcomes.getFirst()).cause()).hasMessage("ACL not found");
     }
 
     @Test
-    void asksTheLeaderOnlyAboutMissingTokens() {
-        assertThat(rights.ask("")).isNull();
-        assertThat(rights.ask(AclServer.ROOT)).isNull();
+    void queriesTheLeaderOnlyForMissingTokens() {
+        assertThat(resolver.resolveAsync("")).isNull();
+        assertThat(resolver.resolveAsync(AclServer.ROOT)).isNull();
         follows = false;
-        assertThat(rights.ask("unknown")).isNull();
+        assertThat(resolver.resolveAsync("unknown")).isNull();
     }
 
     @Test
     void boundsTheNumberAndDurationOfWaits() {
         String secret = acl.secret("");
         for (int count = 0; count < FollowerTokenResolver.MAX_LOOKUPS; count++) {
-            rights.ask(secret).whenDone(outcomes::add);
+            resolver.resolveAsync(secret).whenDone(outcomes::add);
         }
-        assertThat(rights.ask(secret)).isNull();
+        assertThat(resolver.resolveAsync(secret)).isNull();
         acl.server.pass(Duration.ofSeconds(3));
         assertThat(outcomes).hasSize(FollowerTokenResolver.MAX_LOOKUPS).allMatch(Outcome.Failure.class::isInstance);
-        assertThat(rights.ask(secret)).isNotNull();
+        assertThat(resolver.resolveAsync(secret)).isNotNull();
     }
 }

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.PraetorMethods;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.InternalMethods;
+import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.PraetorMethods;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -25,7 +28,7 @@ class HiddenRowsTest {
 
     @BeforeEach
     void register() {
-        acl.asRoot(Methods.CATALOG_REGISTER, """
+        acl.asRoot(CatalogMethods.REGISTER, """
             'Node': 'vault', 'Address': '10.0.0.1', 'NodeMeta': {'rack': 'r7'},
             'Service': {'Service': 'db', 'Address': '10.0.0.9'},
             'Check': {'CheckID': 'up', 'ServiceID': 'db', 'Status': 'passing'}
@@ -38,11 +41,11 @@ class HiddenRowsTest {
         for (String guess : List.of("r7", "r8")) {
             String filter = "'NodeMetaFilters': {'rack': '" + guess + "'}";
             List<QueryMeta> responses = List.of(
-                    acl.call(Methods.CATALOG_LIST_NODES, secret, filter).meta(),
-                    acl.call(Methods.CATALOG_LIST_SERVICES, secret, filter).meta(),
-                    acl.call(Methods.HEALTH_CHECKS_IN_STATE, secret, filter + ", 'State': 'any'")
+                    acl.call(CatalogMethods.LIST_NODES, secret, filter).meta(),
+                    acl.call(CatalogMethods.LIST_SERVICES, secret, filter).meta(),
+                    acl.call(HealthMethods.CHECKS_IN_STATE, secret, filter + ", 'State': 'any'")
                             .meta(),
-                    acl.call(Methods.HEALTH_SERVICE_CHECKS, secret, filter + ", 'ServiceName': 'db'")
+                    acl.call(HealthMethods.SERVICE_CHECKS, secret, filter + ", 'ServiceName': 'db'")
                             .meta());
             assertThat(responses).as(guess).allMatch(QueryMeta::resultsFilteredByAcls);
         }
@@ -55,7 +58,7 @@ class HiddenRowsTest {
         String search = "'Text': 'x', 'In': ['keys'], 'Limit': 9";
         assertThat(acl.call(PraetorMethods.SEARCH, some, search).meta().resultsFilteredByAcls())
                 .isTrue();
-        acl.asRoot(Methods.KVS_APPLY, "'Op': 'set', 'DirEnt': {'Key': 'secret'}");
+        acl.asRoot(KvMethods.APPLY, "'Op': 'set', 'DirEnt': {'Key': 'secret'}");
         assertThat(acl.call(PraetorMethods.SEARCH, some, search).meta().resultsFilteredByAcls())
                 .isTrue();
         assertThat(acl.call(PraetorMethods.SEARCH, all, search).meta().resultsFilteredByAcls())
@@ -64,18 +67,18 @@ class HiddenRowsTest {
 
     @Test
     void readsOfAPeerReturnNoLocalRows() {
-        assertOnlyLocal(Methods.CATALOG_LIST_NODES, "'Datacenter': ''");
-        assertOnlyLocal(Methods.CATALOG_LIST_SERVICES, "'Datacenter': ''");
-        assertOnlyLocal(Methods.CATALOG_SERVICE_NODES, "'ServiceName': 'db'");
-        assertOnlyLocal(Methods.CATALOG_SERVICE_NODES, "'ServiceAddress': '10.0.0.9'");
-        assertOnlyLocal(Methods.CATALOG_NODE_SERVICES, "'Node': 'vault'");
-        assertOnlyLocal(Methods.CATALOG_NODE_SERVICE_LIST, "'Node': 'vault'");
-        assertOnlyLocal(Methods.HEALTH_SERVICE_NODES, "'ServiceName': 'db'");
-        assertOnlyLocal(Methods.HEALTH_SERVICE_CHECKS, "'ServiceName': 'db'");
-        assertOnlyLocal(Methods.HEALTH_NODE_CHECKS, "'Node': 'vault'");
-        assertOnlyLocal(Methods.HEALTH_CHECKS_IN_STATE, "'State': 'any'");
-        assertOnlyLocal(Methods.INTERNAL_NODE_INFO, "'Node': 'vault'");
-        assertOnlyLocal(Methods.INTERNAL_NODE_DUMP, "'Datacenter': ''");
+        assertOnlyLocal(CatalogMethods.LIST_NODES, "'Datacenter': ''");
+        assertOnlyLocal(CatalogMethods.LIST_SERVICES, "'Datacenter': ''");
+        assertOnlyLocal(CatalogMethods.SERVICE_NODES, "'ServiceName': 'db'");
+        assertOnlyLocal(CatalogMethods.SERVICE_NODES, "'ServiceAddress': '10.0.0.9'");
+        assertOnlyLocal(CatalogMethods.NODE_SERVICES, "'Node': 'vault'");
+        assertOnlyLocal(CatalogMethods.NODE_SERVICE_LIST, "'Node': 'vault'");
+        assertOnlyLocal(HealthMethods.SERVICE_NODES, "'ServiceName': 'db'");
+        assertOnlyLocal(HealthMethods.SERVICE_CHECKS, "'ServiceName': 'db'");
+        assertOnlyLocal(HealthMethods.NODE_CHECKS, "'Node': 'vault'");
+        assertOnlyLocal(HealthMethods.CHECKS_IN_STATE, "'State': 'any'");
+        assertOnlyLocal(InternalMethods.NODE_INFO, "'Node': 'vault'");
+        assertOnlyLocal(InternalMethods.NODE_DUMP, "'Datacenter': ''");
     }
 
     private <Q, R> void assertOnlyLocal(Method<Q, R> method, String request) {

@@ -10,10 +10,10 @@ import dev.praetor.model.request.KeyRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.KvMethods;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Methods;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -43,11 +43,11 @@ class NewTokenTest {
                                     new ACLTokenBuilder().build(), true, "", new WriteRequest(AclServer.ROOT)))
                     .secretId();
 
-            var keys = follower.start(Methods.KVS_LIST, new KeyRequest("", Bytes.EMPTY, stale(secret)));
+            var keys = follower.start(KvMethods.LIST, new KeyRequest("", Bytes.EMPTY, stale(secret)));
             var self = follower.start(
                     AclMethods.TOKEN_READ,
                     new ACLTokenGetRequest(secret, ACLTokenGetRequest.SECRET, false, "", stale(secret)));
-            assertThat(follower.refusal(Methods.KVS_LIST, new KeyRequest("", Bytes.EMPTY, stale("unknown"))))
+            assertThat(follower.rejection(KvMethods.LIST, new KeyRequest("", Bytes.EMPTY, stale("unknown"))))
                     .isEqualTo("ACL not found");
             assertThat(keys.isDone()).isFalse();
 

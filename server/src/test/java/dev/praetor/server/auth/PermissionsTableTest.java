@@ -15,16 +15,19 @@ import dev.praetor.model.search.IndexedSearchAnswer;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import dev.praetor.model.wire.JsonWriter;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.AllMethods;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.ConfigMethods;
+import dev.praetor.protocol.CoordinateMethods;
+import dev.praetor.protocol.FederationMethods;
+import dev.praetor.protocol.IntentionMethods;
+import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.PermissionRule;
+import dev.praetor.protocol.QueryMethods;
+import dev.praetor.protocol.SessionMethods;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.AllMethods;
-import dev.praetor.server.route.ConfigMethods;
-import dev.praetor.server.route.FederationMethods;
-import dev.praetor.server.route.IntentionMethods;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.PermissionRule;
-import dev.praetor.server.route.QueryMethods;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -157,7 +160,7 @@ class PermissionsTableTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> eachLevelAllowsWhatItShould() throws IOException {
+    Stream<DynamicTest> enforcesEachAccessLevel() throws IOException {
         return rows().stream()
                 .filter(row -> !row.open())
                 .map(row -> DynamicTest.dynamicTest(
@@ -234,9 +237,9 @@ class PermissionsTableTest {
             return call.error().contains("Permission denied") ? call.error() : "";
         }
         String reply = new String(JsonWriter.encode(call.value(), method.replyCodec()), StandardCharsets.UTF_8);
-        int refusal = reply.indexOf("Permission denied");
-        if (refusal >= 0) {
-            return reply.substring(refusal, reply.indexOf("\"}", refusal)).replace("\\\"", "\"");
+        int rejection = reply.indexOf("Permission denied");
+        if (rejection >= 0) {
+            return reply.substring(rejection, reply.indexOf("\"}", rejection)).replace("\\\"", "\"");
         }
         if (row.ifDenied().equals("redacted")) {
             return reply.contains("\\u003chidden\\u003e") ? "redacted" : "";
@@ -272,16 +275,16 @@ class PermissionsTableTest {
 
     /** Resets the fixtures, which earlier rows may have changed. */
     private void prepare() {
-        asRoot(Methods.CATALOG_DEREGISTER, "{\"Node\": \"n1\"}");
-        asRoot(Methods.CATALOG_DEREGISTER, "{\"Node\": \"n2\"}");
-        asRoot(Methods.KVS_APPLY, "{\"Op\": \"set\", \"DirEnt\": {\"Key\": \"k/1\", \"Value\": \"ay8x\"}}");
+        asRoot(CatalogMethods.DEREGISTER, "{\"Node\": \"n1\"}");
+        asRoot(CatalogMethods.DEREGISTER, "{\"Node\": \"n2\"}");
+        asRoot(KvMethods.APPLY, "{\"Op\": \"set\", \"DirEnt\": {\"Key\": \"k/1\", \"Value\": \"ay8x\"}}");
         asRoot(
-                Methods.CATALOG_REGISTER,
+                CatalogMethods.REGISTER,
                 "{\"Node\": \"n1\", \"Address\": \"10.0.0.1\", \"Service\": {\"Service\": \"web\"}, \"Checks\": ["
                         + "{\"CheckID\": \"c1\", \"Name\": \"c1\", \"Status\": \"critical\"},"
                         + "{\"CheckID\": \"c2\", \"Name\": \"c2\", \"Status\": \"passing\", \"ServiceID\": \"web\"}]}");
         asRoot(
-                Methods.COORDINATE_UPDATE,
+                CoordinateMethods.UPDATE,
                 "{\"Node\": \"n1\", \"Coord\": {\"Vec\": [0,0,0,0,0,0,0,0], \"Error\": 1.5, \"Height\": 0.00001}}");
         server.pass(Duration.ofSeconds(6));
         asRoot(ConfigMethods.DELETE, "{\"Entry\": {\"Kind\": \"service-defaults\", \"Name\": \"api\"}}");
@@ -290,8 +293,7 @@ class PermissionsTableTest {
                 IntentionMethods.APPLY,
                 "{\"Op\": \"upsert\", \"Intention\": {\"SourceName\": \"app\", \"DestinationName\": \"db\","
                         + " \"Action\": \"allow\"}}");
-        variables.put(
-                "session", asRoot(Methods.SESSION_APPLY, "{\"Op\": \"create\", \"Session\": {\"Node\": \"n1\"}}"));
+        variables.put("session", asRoot(SessionMethods.APPLY, "{\"Op\": \"create\", \"Session\": {\"Node\": \"n1\"}}"));
         variables.put("accessor", token("").accessorId());
         asRoot(
                 FederationMethods.APPLY,

@@ -3,9 +3,12 @@ package dev.praetor.server.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.model.txn.TxnError;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.PraetorMethods;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.CoordinateMethods;
+import dev.praetor.protocol.InternalMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.PraetorMethods;
+import dev.praetor.protocol.SessionMethods;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.session.GetSession;
 import java.util.List;
@@ -32,12 +35,12 @@ class ReplacedRowsTest {
 
     @BeforeEach
     void register() {
-        acl.asRoot(Methods.CATALOG_REGISTER, """
+        acl.asRoot(CatalogMethods.REGISTER, """
             'ID': '%s', 'Node': 'vault', 'Address': '10.0.0.1', 'Service': {'ID': 'db1', 'Service': 'db'},
             'Checks': [{'CheckID': 'db-up', 'ServiceID': 'db1', 'Status': 'passing'},
                        {'CheckID': 'disk', 'Status': 'passing'}]
             """.formatted(NODE_ID));
-        acl.asRoot(Methods.CATALOG_REGISTER, onVault("'Service': {'ID': 'web1', 'Service': 'web'}"));
+        acl.asRoot(CatalogMethods.REGISTER, onVault("'Service': {'ID': 'web1', 'Service': 'web'}"));
     }
 
     @ParameterizedTest
@@ -97,7 +100,7 @@ class ReplacedRowsTest {
         for (String id : List.of(NODE_ID, NODE_ID.toUpperCase(Locale.ROOT))) {
             assertDenied(mine, node("set", "mine", id));
             assertDenied(mine, node("cas", "mine", id));
-            assertDenied(Methods.CATALOG_REGISTER, mine, "'Node': 'mine', 'Address': '10.0.0.2', 'ID': '" + id + "'");
+            assertDenied(CatalogMethods.REGISTER, mine, "'Node': 'mine', 'Address': '10.0.0.2', 'ID': '" + id + "'");
         }
         String both = acl.secret("node 'mine' { policy = 'write' } node 'vault' { policy = 'write' }");
         assertThat(acl.txn(both, node("set", "mine", NODE_ID)).errors()).isNull();
@@ -109,19 +112,19 @@ class ReplacedRowsTest {
         String web = acl.secret(WEB);
         for (String id : List.of("db-up", "DB-UP", "disk")) {
             assertDenied(
-                    Methods.CATALOG_REGISTER, web, onVault("'Check': {'CheckID': '" + id + "', 'ServiceID': 'web1'}"));
+                    CatalogMethods.REGISTER, web, onVault("'Check': {'CheckID': '" + id + "', 'ServiceID': 'web1'}"));
         }
         assertDenied(
-                Methods.CATALOG_REGISTER,
+                CatalogMethods.REGISTER,
                 acl.secret("node 'vault' { policy = 'write' }"),
                 onVault("'Check': {'CheckID': 'db-up'}"));
     }
 
     @Test
     void checkFollowsItsRenamedService() {
-        acl.asRoot(Methods.CATALOG_REGISTER, onVault("'Service': {'ID': 'db1', 'Service': 'web'}"));
+        acl.asRoot(CatalogMethods.REGISTER, onVault("'Service': {'ID': 'db1', 'Service': 'web'}"));
         assertDenied(
-                Methods.CATALOG_DEREGISTER,
+                CatalogMethods.DEREGISTER,
                 acl.secret("service 'db' { policy = 'write' }"),
                 "'Node': 'vault', 'CheckID': 'db-up'");
         assertThat(acl.txn(acl.secret(WEB), check("set", "db-up", "db1")).errors())
@@ -130,29 +133,29 @@ class ReplacedRowsTest {
 
     @Test
     void letterCaseDoesNotBypassADenial() {
-        String most = acl.secret("""
+        String max = acl.secret("""
             node_prefix '' { policy = 'write' } node 'vault' { policy = 'deny' }
             session_prefix '' { policy = 'write' } session 'vault' { policy = 'deny' }
             service_prefix '' { policy = 'write' } service 'db' { policy = 'deny' }
             """);
-        assertDenied(Methods.CATALOG_DEREGISTER, most, "'Node': 'VAULT'");
-        assertDenied(Methods.CATALOG_DEREGISTER, most, "'Node': 'VAULT', 'ServiceID': 'db1'");
-        assertDenied(Methods.CATALOG_DEREGISTER, most, "'Node': 'VAULT', 'CheckID': 'disk'");
-        assertDenied(Methods.CATALOG_REGISTER, most, "'Node': 'VAULT', 'Address': '10.6.6.6'");
+        assertDenied(CatalogMethods.DEREGISTER, max, "'Node': 'VAULT'");
+        assertDenied(CatalogMethods.DEREGISTER, max, "'Node': 'VAULT', 'ServiceID': 'db1'");
+        assertDenied(CatalogMethods.DEREGISTER, max, "'Node': 'VAULT', 'CheckID': 'disk'");
+        assertDenied(CatalogMethods.REGISTER, max, "'Node': 'VAULT', 'Address': '10.6.6.6'");
         assertDenied(
-                Methods.CATALOG_REGISTER, most, "'Node': 'VAULT', 'SkipNodeUpdate': true, 'Check': {'CheckID': 'new'}");
+                CatalogMethods.REGISTER, max, "'Node': 'VAULT', 'SkipNodeUpdate': true, 'Check': {'CheckID': 'new'}");
         assertDenied(
-                Methods.CATALOG_REGISTER, most, "'Node': 'other', 'Address': '10.6.6.6', 'Service': {'Service': 'DB'}");
-        assertDenied(Methods.SESSION_APPLY, most, "'Op': 'create', 'Session': {'Node': 'VAULT'}");
-        assertDenied(Methods.COORDINATE_UPDATE, most, "'Node': 'VAULT', 'Coord': {'Vec': [0,0,0,0,0,0,0,0]}");
-        assertDenied(PraetorMethods.EXPLAIN_LISTING, most, "'Node': 'VAULT'");
-        assertDenied(most, node("delete", "VAULT", ""));
-        assertDenied(most, node("set", "VAULT", ""));
+                CatalogMethods.REGISTER, max, "'Node': 'other', 'Address': '10.6.6.6', 'Service': {'Service': 'DB'}");
+        assertDenied(SessionMethods.APPLY, max, "'Op': 'create', 'Session': {'Node': 'VAULT'}");
+        assertDenied(CoordinateMethods.UPDATE, max, "'Node': 'VAULT', 'Coord': {'Vec': [0,0,0,0,0,0,0,0]}");
+        assertDenied(PraetorMethods.EXPLAIN_LISTING, max, "'Node': 'VAULT'");
+        assertDenied(max, node("delete", "VAULT", ""));
+        assertDenied(max, node("set", "VAULT", ""));
     }
 
     @Test
     void servicesThatAlreadyDifferOnlyInCaseKeepTheirOwners() {
-        acl.asRoot(Methods.CATALOG_REGISTER, onVault("'Service': {'ID': 'a', 'Service': 'Web'}"));
+        acl.asRoot(CatalogMethods.REGISTER, onVault("'Service': {'ID': 'a', 'Service': 'Web'}"));
         assertThat(acl.txn(acl.secret(WEB), service("set", "web2", "web")).errors())
                 .isNull();
     }
@@ -171,7 +174,7 @@ class ReplacedRowsTest {
 
     @Test
     void deletingASessionInATransactionNeedsPermissionOnItsNode() {
-        String id = acl.asRoot(Methods.SESSION_APPLY, "'Op': 'create', 'Session': {'Node': 'vault'}");
+        String id = acl.asRoot(SessionMethods.APPLY, "'Op': 'create', 'Session': {'Node': 'vault'}");
         String delete = "{'Session': {'Verb': 'delete', 'Session': {'ID': '" + id + "', 'Node': 'mine'}}}";
         assertDenied("", delete);
         assertDenied(acl.secret("session 'mine' { policy = 'write' }"), delete);
@@ -186,7 +189,7 @@ class ReplacedRowsTest {
     void deregisteringForAPeerLeavesLocalRows() {
         List<?> before = catalog();
         for (String target : List.of("", ", 'ServiceID': 'db1'", ", 'CheckID': 'disk'")) {
-            acl.asRoot(Methods.CATALOG_DEREGISTER, "'PeerName': 'other', 'Node': 'vault'" + target);
+            acl.asRoot(CatalogMethods.DEREGISTER, "'PeerName': 'other', 'Node': 'vault'" + target);
         }
         assertThat(catalog()).isEqualTo(before);
     }
@@ -207,7 +210,7 @@ class ReplacedRowsTest {
     }
 
     private List<?> catalog() {
-        return acl.asRoot(Methods.INTERNAL_NODE_DUMP, "").dump();
+        return acl.asRoot(InternalMethods.NODE_DUMP, "").dump();
     }
 
     private static String onVault(String members) {

@@ -11,8 +11,8 @@ import dev.praetor.model.acl.ACLTokenListStub;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.PraetorMethods;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.PraetorMethods;
 import java.lang.ref.WeakReference;
 import java.util.Collections;
 import java.util.List;
@@ -52,19 +52,20 @@ class TokenResolutionTest {
 
     @Test
     void oldPolicyVersionsAreReleasedEvenIfTheirTokenIsIdle() {
-        StateTokenResolver rights =
+        StateTokenResolver permissions =
                 new StateTokenResolver(acl::state, acl.server.clock, "dc1", false, new CacheBudget(100_000));
         ACLPolicy policy = acl.policy("");
         String link = "'Policies': [{'ID': '" + policy.id() + "'}]";
         WeakReference<Authorizer> first =
-                new WeakReference<>(rights.of(acl.token(link).secretId()).authorizer());
+                new WeakReference<>(permissions.of(acl.token(link).secretId()).authorizer());
         String busy = acl.token(link).secretId();
         for (int version = 0; version < 10; version++) {
             String key = version + "x".repeat(1000);
             acl.write(ACLPolicyBuilder.from(policy)
                     .rules("key \"" + key + "\" { policy = \"read\" }")
                     .build());
-            assertThat(rights.of(busy).allows(Resource.KEY, Access.READ, key)).isTrue();
+            assertThat(permissions.of(busy).allows(Resource.KEY, Access.READ, key))
+                    .isTrue();
         }
         System.gc();
         assertThat(first.get()).isNull();
@@ -103,19 +104,19 @@ class TokenResolutionTest {
 
     @Test
     void explainingAccessIsBounded() {
-        String question = "{'Resource': 'key', 'Access': 'read', 'Segment': '%s'}";
+        String request = "{'Resource': 'key', 'Access': 'read', 'Segment': '%s'}";
         assertThat(acl.call(
                         PraetorMethods.EXPLAIN_ACCESS,
                         "",
-                        "'Requests': [" + question.formatted("k".repeat(16_384)) + "]"))
+                        "'Requests': [" + request.formatted("k".repeat(16_384)) + "]"))
                 .hasSize(1);
         assertThat(acl.start(
                                 PraetorMethods.EXPLAIN_ACCESS,
                                 "",
-                                "'Requests': [" + question.formatted("k".repeat(16_385)) + "]")
+                                "'Requests': [" + request.formatted("k".repeat(16_385)) + "]")
                         .error())
                 .isEqualTo("The Segment at index 0 exceeds the limit of 16384 bytes");
-        String many = String.join(",", Collections.nCopies(65, question.formatted("k")));
+        String many = String.join(",", Collections.nCopies(65, request.formatted("k")));
         assertThat(acl.start(PraetorMethods.EXPLAIN_ACCESS, "", "'Requests': [" + many + "]")
                         .error())
                 .contains("more than 64");

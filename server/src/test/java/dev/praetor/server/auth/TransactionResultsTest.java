@@ -7,7 +7,8 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.txn.TxnReadResponse;
 import dev.praetor.model.txn.TxnResponse;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.TxnMethods;
 import dev.praetor.state.kv.KeyReads;
 import java.util.Collections;
 import java.util.List;
@@ -48,15 +49,15 @@ class TransactionResultsTest {
                                 random.nextInt(3) == 0 ? "deny" : "read"));
             }
             String secret = acl.secret(rules.toString());
-            Permissions rights = new StateTokenResolver(acl::state, acl.server.clock, "dc1", false).of(secret);
+            Permissions permissions = new StateTokenResolver(acl::state, acl.server.clock, "dc1", false).of(secret);
             String prefix = "a" + name(random);
             List<String> stored =
                     keys.stream().filter(key -> key.startsWith(prefix)).toList();
             List<String> readable = stored.stream()
-                    .filter(key -> rights.allows(Resource.KEY, Access.READ, key))
+                    .filter(key -> permissions.allows(Resource.KEY, Access.READ, key))
                     .toList();
 
-            TxnReadResponse read = acl.call(Methods.TXN_READ, secret, operations(1, key("get-tree", prefix)));
+            TxnReadResponse read = acl.call(TxnMethods.READ, secret, operations(1, key("get-tree", prefix)));
 
             assertThat(names(read.response())).as("seed %d", seed).isEqualTo(readable);
             assertThat(read.meta().resultsFilteredByAcls())
@@ -81,8 +82,8 @@ class TransactionResultsTest {
     void rejectsOversizedResultsBeforeAnythingIsWritten() {
         storeLargeValues();
         String reads = operations(127, key("get-tree", "large"));
-        assertThat(acl.start(Methods.TXN_READ, AclServer.ROOT, reads).error()).startsWith(TOO_LARGE);
-        assertThat(acl.start(Methods.TXN_APPLY, AclServer.ROOT, reads.replace("[", "[" + key("set", "new") + ","))
+        assertThat(acl.start(TxnMethods.READ, AclServer.ROOT, reads).error()).startsWith(TOO_LARGE);
+        assertThat(acl.start(TxnMethods.APPLY, AclServer.ROOT, reads.replace("[", "[" + key("set", "new") + ","))
                         .error())
                 .startsWith(TOO_LARGE);
         assertThat(KeyReads.get(acl.state(), Bytes.of("new"))).isNull();
@@ -92,16 +93,16 @@ class TransactionResultsTest {
     void hiddenResultsDoNotCountTowardTheLimit() {
         storeLargeValues();
         String reads = operations(128, key("get-tree", "large"));
-        TxnReadResponse anonymous = acl.call(Methods.TXN_READ, "", reads);
+        TxnReadResponse anonymous = acl.call(TxnMethods.READ, "", reads);
         assertThat(anonymous.response().results()).isEmpty();
         assertThat(anonymous.meta().resultsFilteredByAcls()).isFalse();
-        assertThat(acl.call(Methods.TXN_APPLY, "", reads).results()).isEmpty();
+        assertThat(acl.call(TxnMethods.APPLY, "", reads).results()).isEmpty();
     }
 
     private void storeLargeValues() {
         for (int number = 0; number < 4; number++) {
             acl.asRoot(
-                    Methods.KVS_APPLY,
+                    KvMethods.APPLY,
                     "'Op': 'set', 'DirEnt': {'Key': 'large/" + number + "', 'Value': '" + "A".repeat(400_000) + "'}");
         }
     }

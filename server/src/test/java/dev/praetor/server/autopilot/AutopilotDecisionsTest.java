@@ -51,7 +51,7 @@ class AutopilotDecisionsTest {
     }
 
     private AutopilotOverview assess(AutopilotOverview before, Instant now) {
-        return new Assessment(config, heartbeat, known, members, "1", NEWEST, stats, Map.of(), silent)
+        return new HealthAssessment(config, heartbeat, known, members, "1", NEWEST, stats, Map.of(), silent)
                 .after(before, now);
     }
 

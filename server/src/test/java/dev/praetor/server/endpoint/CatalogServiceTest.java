@@ -13,6 +13,8 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.NodeServiceList;
 import dev.praetor.model.catalog.NodeServices;
+import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.catalog.ServiceConnect;
 import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.request.ChecksInStateRequest;
@@ -20,12 +22,11 @@ import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QuerySourceCodec;
-import dev.praetor.model.request.RegisterRequest;
-import dev.praetor.model.request.RegisterRequestBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.HealthMethods;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.Methods;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -55,18 +56,16 @@ class CatalogServiceTest {
     }
 
     private void register(RegisterRequestBuilder request) {
-        server.call(Methods.CATALOG_REGISTER, request.build());
+        server.call(CatalogMethods.REGISTER, request.build());
     }
 
-    private String refusal(RegisterRequestBuilder request) {
-        return server.refusal(Methods.CATALOG_REGISTER, request.build());
+    private String rejection(RegisterRequestBuilder request) {
+        return server.rejection(CatalogMethods.REGISTER, request.build());
     }
 
     private List<HealthCheck> checks(String node) {
         return Objects.requireNonNullElse(
-                server.call(
-                                Methods.HEALTH_NODE_CHECKS,
-                                new NodeSpecificRequest("", node, "", false, TestServer.DEFAULT))
+                server.call(HealthMethods.NODE_CHECKS, new NodeSpecificRequest("", node, "", false, TestServer.DEFAULT))
                         .healthChecks(),
                 List.of());
     }
@@ -99,7 +98,7 @@ class CatalogServiceTest {
     }
 
     private List<String> health(ServiceSpecificRequest request) {
-        IndexedCheckServiceNodes reply = server.call(Methods.HEALTH_SERVICE_NODES, request);
+        IndexedCheckServiceNodes reply = server.call(HealthMethods.SERVICE_NODES, request);
         return Objects.requireNonNullElse(reply.nodes(), List.<CheckServiceNode>of()).stream()
                 .map(instance -> instance.node().node())
                 .toList();
@@ -107,7 +106,7 @@ class CatalogServiceTest {
 
     private List<String> catalog(ServiceSpecificRequest request) {
         return Objects.requireNonNullElse(
-                        server.call(Methods.CATALOG_SERVICE_NODES, request).serviceNodes(), List.<ServiceNode>of())
+                        server.call(CatalogMethods.SERVICE_NODES, request).serviceNodes(), List.<ServiceNode>of())
                 .stream()
                 .map(ServiceNode::node)
                 .toList();
@@ -115,23 +114,23 @@ class CatalogServiceTest {
 
     @Test
     void rejectsIncompleteRegistrations() { // section 2.3.1
-        assertThat(refusal(node(""))).isEqualTo("Must provide node");
-        assertThat(refusal(node("x").address(""))).isEqualTo("Must provide address if SkipNodeUpdate is not set");
-        assertThat(refusal(node("x").peerName("p"))).isEqualTo("cannot register requests with PeerName in them");
-        assertThat(refusal(node("x").service(new NodeServiceBuilder().port(1).build())))
+        assertThat(rejection(node(""))).isEqualTo("Must provide node");
+        assertThat(rejection(node("x").address(""))).isEqualTo("Must provide address if SkipNodeUpdate is not set");
+        assertThat(rejection(node("x").peerName("p"))).isEqualTo("cannot register requests with PeerName in them");
+        assertThat(rejection(node("x").service(new NodeServiceBuilder().port(1).build())))
                 .isEqualTo("Must provide service name (Service.Service)");
-        assertThat(refusal(node("x").service(new NodeServiceBuilder().id("a").build())))
+        assertThat(rejection(node("x").service(new NodeServiceBuilder().id("a").build())))
                 .isEqualTo("Must provide service name (Service.Service) when service ID is provided");
-        assertThat(refusal(node("x")
+        assertThat(rejection(node("x")
                         .check(new HealthCheckBuilder().node("y").checkId("c").build())))
                 .isEqualTo("Node 'y' for check 'c' doesn't match register request node 'x'");
-        assertThat(refusal(node("x")
+        assertThat(rejection(node("x")
                         .check(new HealthCheckBuilder()
                                 .name("c")
                                 .serviceId("nope")
                                 .build())))
                 .isEqualTo("Unknown service ID 'nope' for check ID 'c'");
-        assertThat(refusal(node("x").datacenter("dc7"))).isEqualTo("No path to datacenter");
+        assertThat(rejection(node("x").datacenter("dc7"))).isEqualTo("No path to datacenter");
     }
 
     @ParameterizedTest
@@ -141,20 +140,20 @@ class CatalogServiceTest {
         gggggggg-0000-0000-0000-000000000001 | encoding/hex: invalid byte: U+0067 'g'
         """)
     void rejectsMalformedNodeIds(String id, String text) { // section 2.3.1 and 1.21.4
-        assertThat(refusal(node("x").id(id))).isEqualTo("Bad node ID: " + text);
+        assertThat(rejection(node("x").id(id))).isEqualTo("Bad node ID: " + text);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0.0.0.0", "::", "[::]"})
     void rejectsWildcardAddresses(String address) { // section 2.3.1
-        assertThat(refusal(node("x").service(service("s").address(address).build())))
+        assertThat(rejection(node("x").service(service("s").address(address).build())))
                 .isEqualTo("Invalid service address");
     }
 
     @Test
     void reportsAllProxyAndGatewayErrors() { // section 2.3.1 and 1.21.4
         NodeServiceBuilder proxy = new NodeServiceBuilder().service("p").kind("connect-proxy");
-        assertThat(refusal(node("x").service(proxy.build()))).isEqualTo("""
+        assertThat(rejection(node("x").service(proxy.build()))).isEqualTo("""
             2 errors occurred:
             \t* Port or SocketPath must be set for a connect-proxy
             \t* Proxy.DestinationServiceName must be non-empty for Connect proxy services
@@ -167,7 +166,7 @@ class CatalogServiceTest {
                         .destinationServiceName("x")
                         .build())
                 .build();
-        assertThat(refusal(node("x").service(gateway))).isEqualTo("""
+        assertThat(rejection(node("x").service(gateway))).isEqualTo("""
             2 errors occurred:
             \t* Port must be non-zero for a mesh-gateway
             \t* The Proxy.DestinationServiceName configuration is invalid for a mesh-gateway
@@ -177,7 +176,7 @@ class CatalogServiceTest {
                 .service("n")
                 .connect(new ServiceConnect(true, null, null))
                 .build();
-        assertThat(refusal(node("x").service(connected)))
+        assertThat(rejection(node("x").service(connected)))
                 .isEqualTo("1 error occurred:\n\t* Port or SocketPath must be set for a Connect native service.\n\n");
     }
 
@@ -227,20 +226,20 @@ class CatalogServiceTest {
         registerApi();
         Map<String, String> prod = Map.of("env", "prod");
         DCSpecificRequest request = new DCSpecificRequest("", prod, QuerySourceCodec.ZERO, "", TestServer.DEFAULT);
-        assertThat(server.call(Methods.CATALOG_LIST_NODES, request).nodes())
+        assertThat(server.call(CatalogMethods.LIST_NODES, request).nodes())
                 .extracting(Node::node)
                 .containsExactly("a1", "a2");
-        assertThat(server.call(Methods.CATALOG_LIST_SERVICES, request).services())
+        assertThat(server.call(CatalogMethods.LIST_SERVICES, request).services())
                 .containsOnlyKeys("api");
         assertThat(server.call(
-                                Methods.HEALTH_CHECKS_IN_STATE,
+                                HealthMethods.CHECKS_IN_STATE,
                                 new ChecksInStateRequest(
                                         "", prod, "any", QuerySourceCodec.ZERO, "", TestServer.DEFAULT))
                         .healthChecks())
                 .extracting(HealthCheck::node)
                 .containsExactly("a1", "a2");
         assertThat(server.call(
-                                Methods.HEALTH_SERVICE_CHECKS,
+                                HealthMethods.SERVICE_CHECKS,
                                 api().nodeMetaFilters(Map.of("rack", "3")).build())
                         .healthChecks())
                 .extracting(HealthCheck::node)
@@ -255,18 +254,18 @@ class CatalogServiceTest {
         for (String name : List.of("Db", "dB", "dddddddd-0000-0000-0000-000000000001")) {
             NodeSpecificRequest request = new NodeSpecificRequest("", name, "", false, TestServer.DEFAULT);
             NodeServices found =
-                    server.call(Methods.CATALOG_NODE_SERVICES, request).nodeServices();
+                    server.call(CatalogMethods.NODE_SERVICES, request).nodeServices();
             assertThat(found.node().node()).isEqualTo("Db");
             assertThat(found.services()).containsOnlyKeys("pg");
-            assertThat(server.call(Methods.CATALOG_NODE_SERVICE_LIST, request)
+            assertThat(server.call(CatalogMethods.NODE_SERVICE_LIST, request)
                             .nodeServices()
                             .services())
                     .hasSize(1);
         }
         NodeSpecificRequest missing = new NodeSpecificRequest("", "nosuch", "", false, TestServer.DEFAULT);
-        assertThat(server.call(Methods.CATALOG_NODE_SERVICES, missing).nodeServices())
+        assertThat(server.call(CatalogMethods.NODE_SERVICES, missing).nodeServices())
                 .isNull();
-        assertThat(server.call(Methods.CATALOG_NODE_SERVICE_LIST, missing).nodeServices())
+        assertThat(server.call(CatalogMethods.NODE_SERVICE_LIST, missing).nodeServices())
                 .isEqualTo(new NodeServiceList(null, null));
     }
 
@@ -274,11 +273,11 @@ class CatalogServiceTest {
     void healthChangeWakesFilteredBlockingQuery() { // semantics.md 1.10
         registerApi();
         ServiceSpecificRequest passing = api().healthFilterType(2).build();
-        long index = server.call(Methods.HEALTH_SERVICE_NODES, passing).meta().index();
+        long index = server.call(HealthMethods.SERVICE_NODES, passing).meta().index();
         ServiceSpecificRequest blocking = ServiceSpecificRequestBuilder.from(passing)
                 .options(TestServer.blocking(index))
                 .build();
-        TestServer.Call<IndexedCheckServiceNodes> call = server.start(Methods.HEALTH_SERVICE_NODES, blocking);
+        TestServer.Call<IndexedCheckServiceNodes> call = server.start(HealthMethods.SERVICE_NODES, blocking);
         register(node("elsewhere").service(service("other").build()));
         assertThat(call.isDone()).isFalse();
         register(instance("a1", "critical", List.of("v1"), Map.of("rack", "1")));
@@ -294,12 +293,12 @@ class CatalogServiceTest {
         deregister("nobody", "");
         deregister("a2", "");
         assertThat(health(api().build())).containsExactly("a3");
-        assertThat(server.refusal(Methods.CATALOG_DEREGISTER, deregistration("", "")))
+        assertThat(server.rejection(CatalogMethods.DEREGISTER, deregistration("", "")))
                 .isEqualTo("Must provide node");
     }
 
     private void deregister(String node, String service) {
-        server.call(Methods.CATALOG_DEREGISTER, deregistration(node, service));
+        server.call(CatalogMethods.DEREGISTER, deregistration(node, service));
     }
 
     private static DeregisterRequest deregistration(String node, String service) {
@@ -310,7 +309,7 @@ class CatalogServiceTest {
     void rejectsAReservedNodeName() { // semantics.md 4.3
         RegisterRequest taken =
                 node(TestServer.NODE).id("dddddddd-0000-0000-0000-000000000001").build();
-        assertThat(server.refusal(Methods.CATALOG_REGISTER, taken))
+        assertThat(server.rejection(CatalogMethods.REGISTER, taken))
                 .startsWith("failed inserting node: Error while renaming Node ID: "
                         + "\"dddddddd-0000-0000-0000-000000000001\": Node name " + TestServer.NODE
                         + " is reserved by node " + TestServer.ID);

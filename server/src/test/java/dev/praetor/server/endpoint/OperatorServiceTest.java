@@ -19,12 +19,14 @@ import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.RaftIndex;
+import dev.praetor.protocol.InternalMethods;
+import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.OperatorMethods;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.StatusMethods;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.Nothing;
-import dev.praetor.server.route.RpcException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,12 +67,12 @@ class OperatorServiceTest {
 
     @Test
     void everyServerReportsClusterHealthAndState() { // rows 121, 122
-        for (TestServer asked : List.of(first, second, third)) {
-            AutopilotHealthReply health = asked.call(Methods.OPERATOR_SERVER_HEALTH, ANY);
+        for (TestServer requested : List.of(first, second, third)) {
+            AutopilotHealthReply health = requested.call(OperatorMethods.SERVER_HEALTH, ANY);
             assertThat(health.healthy()).isTrue();
             assertThat(health.failureTolerance()).isEqualTo(1);
             assertThat(health.servers()).hasSize(3).allMatch(AutopilotServerHealth::healthy);
-            AutopilotState state = asked.call(Methods.OPERATOR_AUTOPILOT_STATE, ANY);
+            AutopilotState state = requested.call(OperatorMethods.AUTOPILOT_STATE, ANY);
             assertThat(state.leader()).isEqualTo(TestServer.ID);
             assertThat(state.voters()).containsExactly(TestServer.ID, "1", "2");
             assertThat(state.servers()).containsOnlyKeys(TestServer.ID, "1", "2");
@@ -79,18 +81,18 @@ class OperatorServiceTest {
 
     @Test
     void healthIsPolledOnRequest() {
-        assertThat(first.call(Methods.OPERATOR_SERVER_HEALTH, ANY).healthy()).isTrue();
+        assertThat(first.call(OperatorMethods.SERVER_HEALTH, ANY).healthy()).isTrue();
         third.close();
-        assertThat(first.call(Methods.OPERATOR_SERVER_HEALTH, ANY).healthy()).isFalse();
-        assertThat(first.call(Methods.OPERATOR_AUTOPILOT_STATE, ANY).healthy()).isFalse();
-        assertThat(second.call(Methods.OPERATOR_SERVER_HEALTH, ANY).failureTolerance())
+        assertThat(first.call(OperatorMethods.SERVER_HEALTH, ANY).healthy()).isFalse();
+        assertThat(first.call(OperatorMethods.AUTOPILOT_STATE, ANY).healthy()).isFalse();
+        assertThat(second.call(OperatorMethods.SERVER_HEALTH, ANY).failureTolerance())
                 .isZero();
     }
 
     @Test
     void followersTrackServerHealth() { // metrics.md, autopilot
-        assertThat(third.node.servers().healthy()).isTrue();
-        assertThat(third.node.servers().failureTolerance()).isEqualTo(1);
+        assertThat(third.node.serverHealth().healthy()).isTrue();
+        assertThat(third.node.serverHealth().failureTolerance()).isEqualTo(1);
     }
 
     @Test
@@ -98,7 +100,7 @@ class OperatorServiceTest {
         third.close();
         cluster.gossip.failed("server-2");
         cluster.timers.advance(Duration.ofSeconds(2));
-        assertThat(first.call(Methods.OPERATOR_SERVER_HEALTH, ANY)).satisfies(health -> {
+        assertThat(first.call(OperatorMethods.SERVER_HEALTH, ANY)).satisfies(health -> {
             assertThat(health.healthy()).isFalse();
             assertThat(health.failureTolerance()).isZero();
         });
@@ -106,7 +108,7 @@ class OperatorServiceTest {
         assertThat(cluster.gossip.status("server-2")).isEqualTo(MemberStatus.LEFT);
         assertThat(memberIds()).containsExactlyInAnyOrder(TestServer.ID, "1");
         cluster.timers.advance(Duration.ofSeconds(2));
-        assertThat(first.call(Methods.OPERATOR_SERVER_HEALTH, ANY).healthy()).isTrue();
+        assertThat(first.call(OperatorMethods.SERVER_HEALTH, ANY).healthy()).isTrue();
     }
 
     @Test
@@ -134,7 +136,7 @@ class OperatorServiceTest {
         cluster.timers.advance(Duration.ofMinutes(1));
         for (int second = 0; second < 10; second++) {
             cluster.gossip.forgotten("server-1");
-            first.call(Methods.OPERATOR_RAFT_REMOVE_PEER_BY_ID, peer("", "1"));
+            first.call(OperatorMethods.RAFT_REMOVE_PEER_BY_ID, peer("", "1"));
             cluster.timers.advance(Duration.ofSeconds(6));
             cluster.gossip.alive(FakeGossip.server("server-1", "1", 8301, Map.of()));
             assertThat(voters()).containsExactlyInAnyOrder(TestServer.ID, "2");
@@ -153,42 +155,42 @@ class OperatorServiceTest {
 
     @Test
     void peersAreRemovedByIdAndByAddress() { // row 113
-        assertThat(first.refusal(Methods.OPERATOR_RAFT_REMOVE_PEER_BY_ID, peer("", "x")))
+        assertThat(first.rejection(OperatorMethods.RAFT_REMOVE_PEER_BY_ID, peer("", "x")))
                 .isEqualTo("id \"x\" was not found in the Raft configuration");
-        assertThat(first.refusal(Methods.OPERATOR_RAFT_REMOVE_PEER_BY_ADDRESS, peer("127.0.0.1:1", "")))
+        assertThat(first.rejection(OperatorMethods.RAFT_REMOVE_PEER_BY_ADDRESS, peer("127.0.0.1:1", "")))
                 .isEqualTo("address \"127.0.0.1:1\" was not found in the Raft configuration");
-        second.call(Methods.OPERATOR_RAFT_REMOVE_PEER_BY_ADDRESS, peer("127.0.0.1:8302", ""));
+        second.call(OperatorMethods.RAFT_REMOVE_PEER_BY_ADDRESS, peer("127.0.0.1:8302", ""));
         assertThat(memberIds()).containsExactly(TestServer.ID, "1");
-        first.call(Methods.OPERATOR_RAFT_REMOVE_PEER_BY_ID, peer("", "1"));
-        assertThat(first.refusal(Methods.OPERATOR_RAFT_REMOVE_PEER_BY_ID, peer("", TestServer.ID)))
+        first.call(OperatorMethods.RAFT_REMOVE_PEER_BY_ID, peer("", "1"));
+        assertThat(first.rejection(OperatorMethods.RAFT_REMOVE_PEER_BY_ID, peer("", TestServer.ID)))
                 .isEqualTo("need at least one voter in configuration: {[]}");
     }
 
     @Test
     void transfersLeadership() { // row 112
-        assertThat(first.refusal(Methods.OPERATOR_TRANSFER_LEADER, transfer(TestServer.ID)))
+        assertThat(first.rejection(OperatorMethods.TRANSFER_LEADER, transfer(TestServer.ID)))
                 .isEqualTo("cannot transfer leadership to itself");
-        assertThat(first.refusal(Methods.OPERATOR_TRANSFER_LEADER, transfer("nobody")))
+        assertThat(first.rejection(OperatorMethods.TRANSFER_LEADER, transfer("nobody")))
                 .isEqualTo("Could not find address for server id nobody");
-        assertThat(second.refusal(Methods.OPERATOR_TRANSFER_LEADER, transfer("nobody")))
+        assertThat(second.rejection(OperatorMethods.TRANSFER_LEADER, transfer("nobody")))
                 .isEqualTo("Could not find address for server id nobody");
-        assertThat(second.call(Methods.OPERATOR_TRANSFER_LEADER, transfer("2"))).isTrue();
+        assertThat(second.call(OperatorMethods.TRANSFER_LEADER, transfer("2"))).isTrue();
         cluster.timers.advance(TestCluster.ELECTION);
         assertThat(third.node.consensus().leadership().leading()).isTrue();
         assertThat(cluster.gossip.events()).endsWith("consul:new-leader server-2");
-        assertThat(first.call(Methods.OPERATOR_TRANSFER_LEADER, transfer(""))).isTrue();
+        assertThat(first.call(OperatorMethods.TRANSFER_LEADER, transfer(""))).isTrue();
         cluster.timers.advance(TestCluster.ELECTION);
         assertThat(third.node.consensus().leadership().leading()).isFalse();
     }
 
     @Test
     void replicatesTheAutopilotConfiguration() { // rows 119, 120
-        AutopilotConfig before = first.call(Methods.OPERATOR_AUTOPILOT_GET_CONFIGURATION, ANY);
+        AutopilotConfig before = first.call(OperatorMethods.AUTOPILOT_GET_CONFIGURATION, ANY);
         assertThat(before.at(new RaftIndex(0, 0))).isEqualTo(AutopilotConfig.DEFAULT);
         assertThat(set(before.at(new RaftIndex(0, 1)), true)).isFalse();
         assertThat(set(before, true)).isTrue();
         assertThat(set(before, false)).isFalse();
-        assertThat(second.call(Methods.OPERATOR_AUTOPILOT_GET_CONFIGURATION, ANY)
+        assertThat(second.call(OperatorMethods.AUTOPILOT_GET_CONFIGURATION, ANY)
                         .raftIndex()
                         .createIndex())
                 .isEqualTo(before.raftIndex().createIndex());
@@ -196,24 +198,24 @@ class OperatorServiceTest {
 
     private boolean set(AutopilotConfig config, boolean cas) {
         return third.call(
-                Methods.OPERATOR_AUTOPILOT_SET_CONFIGURATION,
+                OperatorMethods.AUTOPILOT_SET_CONFIGURATION,
                 new AutopilotSetConfigRequest("", config, cas, TestServer.NO_TOKEN));
     }
 
     @Test
     void everyServerReportsItsLastLogIndex() {
         long last = first.node.consensus().stats().lastLogIndex();
-        assertThat(first.call(Methods.STATUS_RAFT_STATS, Nothing.INSTANCE)).satisfies(stats -> {
+        assertThat(first.call(StatusMethods.RAFT_STATS, Nothing.INSTANCE)).satisfies(stats -> {
             assertThat(stats.lastContact()).isEqualTo("0");
             assertThat(stats.lastIndex()).isEqualTo(last);
         });
-        assertThat(second.call(Methods.STATUS_RAFT_STATS, Nothing.INSTANCE).lastIndex())
+        assertThat(second.call(StatusMethods.RAFT_STATS, Nothing.INSTANCE).lastIndex())
                 .isEqualTo(last);
     }
 
     @Test
     void usageCountsNodesAndServices() { // row 118
-        assertThat(second.call(Methods.OPERATOR_USAGE, new OperatorUsageRequest(ANY, false))
+        assertThat(second.call(OperatorMethods.USAGE, new OperatorUsageRequest(ANY, false))
                         .usage())
                 .hasEntrySatisfying("dc1", usage -> {
                     assertThat(usage.nodes()).isEqualTo(3);
@@ -236,9 +238,9 @@ class OperatorServiceTest {
                 ANY.source(),
                 "",
                 new QueryOptionsBuilder().allowStale(true).build());
-        assertThat(third.call(Methods.OPERATOR_SERVER_HEALTH, stale).servers()).hasSize(3);
-        assertThat(third.call(Methods.OPERATOR_AUTOPILOT_STATE, stale).leader()).isEmpty();
-        assertThat(third.call(Methods.OPERATOR_USAGE, new OperatorUsageRequest(ANY, false))
+        assertThat(third.call(OperatorMethods.SERVER_HEALTH, stale).servers()).hasSize(3);
+        assertThat(third.call(OperatorMethods.AUTOPILOT_STATE, stale).leader()).isEmpty();
+        assertThat(third.call(OperatorMethods.USAGE, new OperatorUsageRequest(ANY, false))
                         .meta()
                         .knownLeader())
                 .isFalse();
@@ -248,7 +250,7 @@ class OperatorServiceTest {
                 ANY.source(),
                 "",
                 new QueryOptionsBuilder().requireConsistent(true).build());
-        assertThatThrownBy(() -> third.call(Methods.OPERATOR_USAGE, new OperatorUsageRequest(consistent, false)))
+        assertThatThrownBy(() -> third.call(OperatorMethods.USAGE, new OperatorUsageRequest(consistent, false)))
                 .hasCauseInstanceOf(RpcException.class)
                 .hasMessageContaining("node is not the leader");
     }
@@ -257,15 +259,15 @@ class OperatorServiceTest {
     void listsWanKeyringsFirst() { // row 114
         KeyringRequest list = new KeyringRequest("list", "", "", false, 0, false, TestServer.DEFAULT);
         List<KeyringResponse> responses =
-                first.call(Methods.INTERNAL_KEYRING_OPERATION, list).responses();
+                first.call(InternalMethods.KEYRING_OPERATION, list).responses();
         assertThat(responses).extracting(KeyringResponse::wan).containsExactly(true, false);
         assertThat(responses.getFirst().messages())
                 .containsExactly(Map.entry("server-0.dc1", "Keyring is empty (encryption not enabled)"));
         KeyringRequest local = new KeyringRequest("list", "", "", false, 0, true, TestServer.DEFAULT);
-        assertThat(first.call(Methods.INTERNAL_KEYRING_OPERATION, local).responses())
+        assertThat(first.call(InternalMethods.KEYRING_OPERATION, local).responses())
                 .extracting(KeyringResponse::wan)
                 .containsExactly(false);
         KeyringRequest install = new KeyringRequest("install", "x", "", false, 0, true, TestServer.DEFAULT);
-        assertThat(first.refusal(Methods.INTERNAL_KEYRING_OPERATION, install)).contains("LocalOnly");
+        assertThat(first.rejection(InternalMethods.KEYRING_OPERATION, install)).contains("LocalOnly");
     }
 }

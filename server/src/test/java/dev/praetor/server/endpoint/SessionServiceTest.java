@@ -2,15 +2,16 @@ package dev.praetor.server.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.model.request.SessionRequest;
 import dev.praetor.model.request.SessionSpecificRequest;
 import dev.praetor.model.session.IndexedSessions;
 import dev.praetor.model.session.Session;
 import dev.praetor.model.session.SessionBuilder;
+import dev.praetor.model.session.SessionRequest;
+import dev.praetor.protocol.SessionMethods;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.endpoint.session.SessionRules;
-import dev.praetor.server.route.Methods;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -33,7 +34,7 @@ class SessionServiceTest {
         return new SessionBuilder()
                 .node(TestServer.NODE)
                 .lockDelay(Duration.ofSeconds(15))
-                .nodeChecks(List.of(SessionRules.SERF_HEALTH));
+                .nodeChecks(List.of(HealthCheck.SERF_HEALTH));
     }
 
     private static SessionRequest create(Session session) {
@@ -41,17 +42,17 @@ class SessionServiceTest {
     }
 
     private String created(SessionBuilder session) {
-        return server.call(Methods.SESSION_APPLY, create(session.build()));
+        return server.call(SessionMethods.APPLY, create(session.build()));
     }
 
     private void destroy(String id) {
         server.call(
-                Methods.SESSION_APPLY,
+                SessionMethods.APPLY,
                 new SessionRequest("", "destroy", new SessionBuilder().id(id).build(), TestServer.NO_TOKEN));
     }
 
     private IndexedSessions info(String id) {
-        return server.call(Methods.SESSION_GET, new SessionSpecificRequest("", id, "", TestServer.DEFAULT));
+        return server.call(SessionMethods.GET, new SessionSpecificRequest("", id, "", TestServer.DEFAULT));
     }
 
     private boolean exists(String id) {
@@ -60,7 +61,7 @@ class SessionServiceTest {
 
     private boolean renew(String id) {
         IndexedSessions renewed =
-                server.call(Methods.SESSION_RENEW, new SessionSpecificRequest("", id, "", TestServer.DEFAULT));
+                server.call(SessionMethods.RENEW, new SessionSpecificRequest("", id, "", TestServer.DEFAULT));
         return renewed.sessions() != null;
     }
 
@@ -84,8 +85,8 @@ class SessionServiceTest {
         30     | Session TTL '30' invalid: time: missing unit in duration "30"
         """)
     void rejectsInvalidTtls(String ttl, String text) { // http-api.md row 87
-        assertThat(server.refusal(
-                        Methods.SESSION_APPLY, create(session().ttl(ttl).build())))
+        assertThat(server.rejection(
+                        SessionMethods.APPLY, create(session().ttl(ttl).build())))
                 .isEqualTo(text);
     }
 
@@ -99,18 +100,18 @@ class SessionServiceTest {
 
     @Test
     void rejectsInvalidBehaviorNodeAndChecks() { // http-api.md row 87
-        assertThat(server.refusal(
-                        Methods.SESSION_APPLY,
+        assertThat(server.rejection(
+                        SessionMethods.APPLY,
                         create(session().behavior("Delete").build())))
                 .isEqualTo("Invalid Behavior setting 'Delete'");
-        assertThat(server.refusal(
-                        Methods.SESSION_APPLY, create(session().node("").build())))
+        assertThat(server.rejection(
+                        SessionMethods.APPLY, create(session().node("").build())))
                 .isEqualTo("Must provide Node");
-        assertThat(server.refusal(
-                        Methods.SESSION_APPLY, create(session().node("nobody").build())))
+        assertThat(server.rejection(
+                        SessionMethods.APPLY, create(session().node("nobody").build())))
                 .isEqualTo("apply failed: Missing node registration");
-        assertThat(server.refusal(
-                        Methods.SESSION_APPLY,
+        assertThat(server.rejection(
+                        SessionMethods.APPLY,
                         create(session().nodeChecks(List.of("nope")).build())))
                 .isEqualTo("apply failed: Missing check 'nope' registration");
     }
@@ -172,7 +173,7 @@ class SessionServiceTest {
         String id = created(session().ttl("10s"));
         QueryOptions blocking = TestServer.blocking(info(id).meta().index());
         TestServer.Call<IndexedSessions> call =
-                server.start(Methods.SESSION_GET, new SessionSpecificRequest("", id, "", blocking));
+                server.start(SessionMethods.GET, new SessionSpecificRequest("", id, "", blocking));
         server.pass(Duration.ofSeconds(20));
         assertThat(call.value().sessions()).isNull();
     }
@@ -229,7 +230,7 @@ class SessionServiceTest {
     }
 
     private static String settled(List<String> checks, List<String> nodeChecks) {
-        Session settled = SessionRules.settleChecks(
+        Session settled = SessionRules.normalizeChecks(
                 new SessionBuilder().checks(checks).nodeChecks(nodeChecks).build());
         return settled.checks() + " " + settled.nodeChecks();
     }

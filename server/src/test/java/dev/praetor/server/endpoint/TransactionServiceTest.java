@@ -8,20 +8,21 @@ import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.model.request.SessionRequest;
-import dev.praetor.model.request.TxnReadRequest;
-import dev.praetor.model.request.TxnRequest;
 import dev.praetor.model.session.SessionBuilder;
+import dev.praetor.model.session.SessionRequest;
 import dev.praetor.model.txn.TxnCheckOp;
 import dev.praetor.model.txn.TxnError;
 import dev.praetor.model.txn.TxnKVOp;
 import dev.praetor.model.txn.TxnNodeOp;
 import dev.praetor.model.txn.TxnOp;
+import dev.praetor.model.txn.TxnReadRequest;
 import dev.praetor.model.txn.TxnReadResponse;
+import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.model.txn.TxnServiceOp;
+import dev.praetor.protocol.SessionMethods;
+import dev.praetor.protocol.TxnMethods;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.Methods;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -70,11 +71,11 @@ class TransactionServiceTest {
     }
 
     private TxnResponse write(TxnOp... operations) {
-        return server.call(Methods.TXN_APPLY, new TxnRequest("", List.of(operations), TestServer.NO_TOKEN));
+        return server.call(TxnMethods.APPLY, new TxnRequest("", List.of(operations), TestServer.NO_TOKEN));
     }
 
     private TxnReadResponse read(TxnOp... operations) {
-        return server.call(Methods.TXN_READ, new TxnReadRequest("", List.of(operations), TestServer.DEFAULT));
+        return server.call(TxnMethods.READ, new TxnReadRequest("", List.of(operations), TestServer.DEFAULT));
     }
 
     @Test
@@ -120,7 +121,7 @@ class TransactionServiceTest {
     @Test
     void aLockWithinItsDelayFails() { // semantics.md 2.9
         String session = server.call(
-                Methods.SESSION_APPLY,
+                SessionMethods.APPLY,
                 new SessionRequest(
                         "",
                         "create",
@@ -131,7 +132,7 @@ class TransactionServiceTest {
                         TestServer.NO_TOKEN));
         assertThat(write(key("lock", "k", session)).errors()).isNull();
         server.call(
-                Methods.SESSION_APPLY,
+                SessionMethods.APPLY,
                 new SessionRequest(
                         "", "destroy", new SessionBuilder().id(session).build(), TestServer.NO_TOKEN));
         assertThat(write(key("lock", "k", session)).errors())
@@ -165,7 +166,7 @@ class TransactionServiceTest {
                 "",
                 List.of(key("get", "a", "")),
                 new QueryOptionsBuilder().requireConsistent(true).build());
-        assertThat(server.call(Methods.TXN_READ, request).response().results()).hasSize(1);
+        assertThat(server.call(TxnMethods.READ, request).response().results()).hasSize(1);
     }
 
     @Test

@@ -15,10 +15,10 @@ import dev.praetor.consensus.local.LocalConsensus;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.server.RunToCompletion;
 import dev.praetor.server.module.CommitListeners;
-import dev.praetor.state.StateMachine;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kv.KeyStateModule;
+import dev.praetor.state.machine.StateMachine;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -101,7 +101,7 @@ class FeatureGateTest {
     }
 
     private static String error(List<Outcome<Submission>> write) {
-        return Submission.fault(write.getFirst());
+        return Submission.error(write.getFirst());
     }
 
     private void assertUnused() {

@@ -6,23 +6,24 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Member;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.feature.FeatureErrors;
+import dev.praetor.model.kv.KVSRequest;
+import dev.praetor.model.kv.KVSRequestCodec;
 import dev.praetor.model.operator.AutopilotServerHealth;
 import dev.praetor.model.request.DCSpecificRequestCodec;
-import dev.praetor.model.request.KVSRequest;
-import dev.praetor.model.request.KVSRequestCodec;
 import dev.praetor.model.wire.Codecs;
+import dev.praetor.protocol.FeatureMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.MethodMetrics;
+import dev.praetor.protocol.OperatorMethods;
+import dev.praetor.protocol.PermissionRules;
+import dev.praetor.protocol.RateClass;
+import dev.praetor.protocol.Routing;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.ServerRelease;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.MethodMetrics;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.PermissionRules;
-import dev.praetor.server.route.RateClass;
-import dev.praetor.server.route.Routing;
 import dev.praetor.state.feature.UsedFeatures;
 import java.time.Duration;
 import java.util.HashMap;
@@ -46,9 +47,9 @@ class MixedClusterTest {
                     method,
                     (request, _) -> context.proposals()
                             .propose(Widgets.COMMAND, request, "raft apply failed: ")
-                            .map(_ -> Answers.own(true)));
+                            .map(_ -> Responses.unshared(true)));
         }
-        registry.method(READ, (_, _) -> Reply.of(Answers.own(true)));
+        registry.method(READ, (_, _) -> Reply.of(Responses.unshared(true)));
     };
 
     private static final ServerRelease OLD = new ServerRelease(Set.of(), List.of());
@@ -113,7 +114,7 @@ class MixedClusterTest {
     }
 
     private static AutopilotServerHealth health(TestServer leader, String id) {
-        return leader.call(Methods.OPERATOR_SERVER_HEALTH, DCSpecificRequestCodec.ZERO).servers().stream()
+        return leader.call(OperatorMethods.SERVER_HEALTH, DCSpecificRequestCodec.ZERO).servers().stream()
                 .filter(server -> server.id().equals(id))
                 .findFirst()
                 .orElseThrow();
@@ -204,7 +205,7 @@ class MixedClusterTest {
         leader.pass(Duration.ofMinutes(2));
         assertThat(leader.node.consensus().members()).map(Member::id).doesNotContain("3");
         assertThat(health(leader, "3").missingFeatures()).containsExactly("widgets");
-        assertThat(leader.call(Methods.OPERATOR_AUTOPILOT_STATE, DCSpecificRequestCodec.ZERO)
+        assertThat(leader.call(OperatorMethods.AUTOPILOT_STATE, DCSpecificRequestCodec.ZERO)
                         .servers()
                         .get("3")
                         .missingFeatures())

@@ -10,22 +10,23 @@ import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeServiceBuilder;
-import dev.praetor.model.request.RegisterRequest;
-import dev.praetor.model.request.RegisterRequestBuilder;
-import dev.praetor.model.request.RegisterRequestCodec;
-import dev.praetor.model.request.TxnRequest;
+import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
+import dev.praetor.model.catalog.RegisterRequestCodec;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.txn.TxnCheckOp;
 import dev.praetor.model.txn.TxnOp;
+import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.wire.DecodeBudget;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.TxnMethods;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -71,7 +72,7 @@ final class AmplifiedWriteTest {
     }
 
     private String register(RegisterRequestBuilder request) throws InterruptedException {
-        return error(Methods.CATALOG_REGISTER, request.build());
+        return error(CatalogMethods.REGISTER, request.build());
     }
 
     @Test
@@ -95,7 +96,7 @@ final class AmplifiedWriteTest {
                         .checks(checks(100, "web"))))
                 .startsWith("Request is too large");
         assertThat(register(node("a").checks(checks(100, "web")))).startsWith("Request is too large");
-        assertThat(error(Methods.TXN_APPLY, new TxnRequest("", operations, ROOT)))
+        assertThat(error(TxnMethods.APPLY, new TxnRequest("", operations, ROOT)))
                 .contains("Request is too large");
         assertThat(server.leader.consensus().snapshot().index()).isEqualTo(index);
     }
@@ -121,7 +122,7 @@ final class AmplifiedWriteTest {
         server.replicate();
         server.effective.clear();
 
-        assertThat(error(Methods.CATALOG_REGISTER, deepest)).isEmpty();
+        assertThat(error(CatalogMethods.REGISTER, deepest)).isEmpty();
         server.pass(Duration.ofSeconds(10));
 
         server.replicate();
@@ -135,7 +136,7 @@ final class AmplifiedWriteTest {
                 MessageType.REGISTER,
                 node("n".repeat(1_000_000)).checks(checks(10_000, "")).build());
 
-        assertThat(Submission.fault(server.await(server.leader.consensus().apply(command, Consensus.ANY_TERM))))
+        assertThat(Submission.error(server.await(server.leader.consensus().apply(command, Consensus.ANY_TERM))))
                 .startsWith("Request is too large");
         server.replicate();
     }

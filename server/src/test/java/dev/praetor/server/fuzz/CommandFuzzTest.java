@@ -14,11 +14,11 @@ import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.snapshot.RestoreSteps;
 import java.io.IOException;
 import java.time.Duration;
@@ -130,7 +130,7 @@ final class CommandFuzzTest {
 
     /** Returns the error of a command, or an empty string. */
     private static String submit(ReplicatedServer server, Command command) throws InterruptedException {
-        return Submission.fault(server.await(server.leader.consensus().apply(command, Consensus.ANY_TERM)));
+        return Submission.error(server.await(server.leader.consensus().apply(command, Consensus.ANY_TERM)));
     }
 
     /** An intact snapshot must restore. A damaged one may restore or fail. */

@@ -43,6 +43,8 @@ import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.EntryReader;
@@ -55,6 +57,7 @@ import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionBuilder;
 import dev.praetor.model.intention.IntentionRequest;
 import dev.praetor.model.kv.DirEntry;
+import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.operator.AutopilotSetConfigRequest;
 import dev.praetor.model.operator.SystemMetadataEntry;
@@ -66,34 +69,36 @@ import dev.praetor.model.query.QueryTemplateOptions;
 import dev.praetor.model.query.ServiceQueryBuilder;
 import dev.praetor.model.removal.RemoveRequest;
 import dev.praetor.model.request.DeregisterRequest;
-import dev.praetor.model.request.KVSRequest;
 import dev.praetor.model.request.RaftIndex;
-import dev.praetor.model.request.RegisterRequest;
-import dev.praetor.model.request.RegisterRequestBuilder;
 import dev.praetor.model.request.RestoreRequest;
-import dev.praetor.model.request.SessionRequest;
 import dev.praetor.model.request.TombstoneRequest;
-import dev.praetor.model.request.TxnRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.session.Session;
 import dev.praetor.model.session.SessionBuilder;
+import dev.praetor.model.session.SessionRequest;
 import dev.praetor.model.txn.TxnCheckOp;
 import dev.praetor.model.txn.TxnKVOp;
 import dev.praetor.model.txn.TxnNodeOp;
 import dev.praetor.model.txn.TxnOp;
+import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.txn.TxnServiceOp;
 import dev.praetor.model.txn.TxnSessionOp;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.ConfigMethods;
+import dev.praetor.protocol.CoordinateMethods;
+import dev.praetor.protocol.FederationMethods;
+import dev.praetor.protocol.IntentionMethods;
+import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.OperatorMethods;
+import dev.praetor.protocol.QueryMethods;
+import dev.praetor.protocol.SessionMethods;
+import dev.praetor.protocol.TxnMethods;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.ConfigMethods;
-import dev.praetor.server.route.FederationMethods;
-import dev.praetor.server.route.IntentionMethods;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.QueryMethods;
 import dev.praetor.state.command.CommandType;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -154,25 +159,25 @@ final class Generators {
 
     Input next(CommandType type) {
         return switch (type.name()) {
-            case "REGISTER" -> both(Methods.CATALOG_REGISTER, register());
+            case "REGISTER" -> both(CatalogMethods.REGISTER, register());
             case "DEREGISTER" ->
                 both(
-                        Methods.CATALOG_DEREGISTER,
+                        CatalogMethods.DEREGISTER,
                         new DeregisterRequest("dc1", node(), any("", name()), any("", "c"), "", TOKEN));
-            case "KVS" -> both(Methods.KVS_APPLY, new KVSRequest("dc1", keyVerb(), entry(), TOKEN));
-            case "SESSION" -> input(session(id()), Methods.SESSION_APPLY, session(any("", id())));
+            case "KVS" -> both(KvMethods.APPLY, new KVSRequest("dc1", keyVerb(), entry(), TOKEN));
+            case "SESSION" -> input(session(id()), SessionMethods.APPLY, session(any("", id())));
             case "TOMBSTONE" -> new Input(new TombstoneRequest("dc1", "reap", random.nextInt(500), TOKEN), null);
             case "COORDINATES" ->
                 input(
                         new CoordinateBatch(List.of(new Coordinate(node(), "", "", coordinate()))),
-                        Methods.COORDINATE_UPDATE,
+                        CoordinateMethods.UPDATE,
                         new CoordinateUpdateRequest("dc1", node(), "", coordinate(), TOKEN));
             case "PREPARED_QUERY" -> input(query(id()), QueryMethods.APPLY, query(any("", id())));
             case "TXN" ->
-                both(Methods.TXN_APPLY, new TxnRequest("dc1", List.of(operation(), operation(), operation()), TOKEN));
+                both(TxnMethods.APPLY, new TxnRequest("dc1", List.of(operation(), operation(), operation()), TOKEN));
             case "AUTOPILOT" ->
                 both(
-                        Methods.OPERATOR_AUTOPILOT_SET_CONFIGURATION,
+                        OperatorMethods.AUTOPILOT_SET_CONFIGURATION,
                         new AutopilotSetConfigRequest("dc1", AutopilotConfig.DEFAULT, random.nextBoolean(), TOKEN));
             case "ACL_BOOTSTRAP" ->
                 input(
@@ -239,7 +244,7 @@ final class Generators {
                                 any("upsert", "delete"),
                                 new SystemMetadataEntry(name(), name(), NO_INDEX),
                                 TOKEN),
-                        Methods.CATALOG_REMOVE,
+                        CatalogMethods.REMOVE,
                         new RemoveRequest("dc1", node(), name(), true, TOKEN));
             case "RESTORE" ->
                 new Input(

@@ -13,22 +13,22 @@ import dev.praetor.consensus.Member;
 import dev.praetor.consensus.local.LocalCluster;
 import dev.praetor.consensus.local.LocalConsensus;
 import dev.praetor.model.txn.TxnResponse;
-import dev.praetor.server.LogObserver;
 import dev.praetor.server.ServerNode;
-import dev.praetor.server.ServerSettings;
-import dev.praetor.server.ServerTools;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.leader.LeaderObserver;
-import dev.praetor.server.leader.ServerRule;
+import dev.praetor.server.members.ServerRule;
 import dev.praetor.server.members.ServerTags;
+import dev.praetor.server.module.LogObserver;
+import dev.praetor.server.module.ServerTools;
+import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.state.Applied;
 import dev.praetor.state.ChangeSet;
-import dev.praetor.state.StateMachine;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
+import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.snapshot.InternalSnapshot;
 import dev.praetor.state.snapshot.RestoreSteps;
@@ -90,7 +90,7 @@ final class ReplicatedServer implements AutoCloseable {
                 executor,
                 executor,
                 new Random(1),
-                ServerTags.alone(settings),
+                ServerTags.standalone(settings),
                 ServerRule.ALL,
                 LogObserver.NONE,
                 LeaderObserver.NONE,

@@ -40,11 +40,11 @@ class IndexTimesTest {
         assertThat(times.moments()).hasSizeLessThan(10_000);
         int exact = 0;
         for (Map.Entry<Long, Long> each : truth.entrySet()) {
-            Moment moment = Objects.requireNonNull(times.of(each.getKey()));
+            Moment instant = Objects.requireNonNull(times.of(each.getKey()));
             long age = now - each.getValue();
-            assertThat(moment.millis()).isGreaterThanOrEqualTo(each.getValue());
-            if (moment.exact()) {
-                assertThat(moment.millis() - each.getValue()).isLessThan(step(age));
+            assertThat(instant.millis()).isGreaterThanOrEqualTo(each.getValue());
+            if (instant.exact()) {
+                assertThat(instant.millis() - each.getValue()).isLessThan(step(age));
                 exact++;
             } else {
                 assertThat(age).isGreaterThan(29 * DAY);

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.request.DeregisterRequestBuilder;
-import dev.praetor.model.request.RegisterRequestBuilder;
 import dev.praetor.state.Applied;
-import dev.praetor.state.StateMachine;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.machine.StateMachine;
+import dev.praetor.state.modules.MessageType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -9,13 +9,14 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeServiceBuilder;
-import dev.praetor.model.request.RegisterRequestBuilder;
-import dev.praetor.model.request.SessionRequest;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.session.SessionBuilder;
+import dev.praetor.model.session.SessionRequest;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.SessionMethods;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.Methods;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.session.ListSessions;
@@ -89,7 +90,7 @@ class MemberReconcilerTest {
         TestServer server = leader();
         gossip.alive(FakeGossip.client("web-1", ID));
         server.call(
-                Methods.SESSION_APPLY,
+                SessionMethods.APPLY,
                 new SessionRequest(
                         "",
                         "create",
@@ -126,7 +127,7 @@ class MemberReconcilerTest {
         TestServer server = leader();
         gossip.alive(FakeGossip.client("web-1", ID));
         server.call(
-                Methods.CATALOG_DEREGISTER,
+                CatalogMethods.DEREGISTER,
                 new dev.praetor.model.request.DeregisterRequest("", "web-1", "", "", "", TestServer.NO_TOKEN));
         gossip.failed("web-1");
         assertThat(node(server, "web-1")).isNull();
@@ -149,7 +150,7 @@ class MemberReconcilerTest {
     void updatesAddressAndPreservesRestOfNode() {
         TestServer server = leader();
         server.call(
-                Methods.CATALOG_REGISTER,
+                CatalogMethods.REGISTER,
                 new RegisterRequestBuilder()
                         .node("web-1")
                         .id(ID)
@@ -257,7 +258,7 @@ class MemberReconcilerTest {
     void newLeaderWaitsBeforeRemovingUnknownNodes() {
         TestServer server = leader();
         server.call(
-                Methods.CATALOG_REGISTER,
+                CatalogMethods.REGISTER,
                 new RegisterRequestBuilder()
                         .node("web-1")
                         .id(ID)

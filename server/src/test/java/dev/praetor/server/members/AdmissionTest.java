@@ -20,49 +20,49 @@ class AdmissionTest {
 
     @Test
     void admitsAgentsFromSameDatacenter() {
-        assertThat(lan.refuse(List.of(server("s1", "id-1"), client("c1", "id-2"), client("me", "id-me"))))
+        assertThat(lan.reject(List.of(server("s1", "id-1"), client("c1", "id-2"), client("me", "id-me"))))
                 .isNull();
     }
 
     @Test
     void rejectsAgentsFromOtherDatacenters() {
-        assertThat(lan.refuse(List.of(client("c1", "id-2"), with(client("c2", "id-3"), "dc", "dc9"))))
+        assertThat(lan.reject(List.of(client("c1", "id-2"), with(client("c2", "id-3"), "dc", "dc9"))))
                 .isEqualTo("Member 'c2' part of wrong datacenter 'dc9'");
-        assertThat(lan.refuse(List.of(with(server("s2", "id-3"), "dc", "dc9"))))
+        assertThat(lan.reject(List.of(with(server("s2", "id-3"), "dc", "dc9"))))
                 .isEqualTo("Member 's2' part of wrong datacenter 'dc9'");
     }
 
     @Test
     void admitsMembersThatAreNotAgents() {
-        assertThat(lan.refuse(List.of(TestMembers.member("serf", Map.of("role", "web", "dc", "dc9")))))
+        assertThat(lan.reject(List.of(TestMembers.member("serf", Map.of("role", "web", "dc", "dc9")))))
                 .isNull();
-        assertThat(lan.refuse(List.of(TestMembers.member("bare", Map.of())))).isNull();
+        assertThat(lan.reject(List.of(TestMembers.member("bare", Map.of())))).isNull();
     }
 
     @Test
     void rejectsDuplicateNodeIds() {
-        assertThat(lan.refuse(List.of(client("c1", "id-me"))))
+        assertThat(lan.reject(List.of(client("c1", "id-me"))))
                 .isEqualTo("Member 'c1' has conflicting node ID 'id-me' with this agent's ID");
-        assertThat(lan.refuse(List.of(client("ME", "id-me")))).isNull();
-        assertThat(lan.refuse(List.of(client("c1", "x"), client("c2", "x"))))
+        assertThat(lan.reject(List.of(client("ME", "id-me")))).isNull();
+        assertThat(lan.reject(List.of(client("c1", "x"), client("c2", "x"))))
                 .isEqualTo("Member 'c2' has conflicting node ID 'x' with member 'c1'");
         Member left = client("c2", "x");
-        assertThat(lan.refuse(List.of(client("c1", "x"), left.with(MemberStatus.LEFT))))
+        assertThat(lan.reject(List.of(client("c1", "x"), left.with(MemberStatus.LEFT))))
                 .isNull();
-        assertThat(lan.refuse(List.of(client("c1", "x"), with(client("c2", "x"), "build", "0.8.4:1"))))
+        assertThat(lan.reject(List.of(client("c1", "x"), with(client("c2", "x"), "build", "0.8.4:1"))))
                 .isNull();
-        assertThat(lan.refuse(List.of(client("c1", "x"), with(client("c2", "x"), "build", "0.8.5:1"))))
+        assertThat(lan.reject(List.of(client("c1", "x"), with(client("c2", "x"), "build", "0.8.5:1"))))
                 .isNotNull();
-        assertThat(lan.refuse(List.of(client("c1", ""), client("c2", "")))).isNull();
+        assertThat(lan.reject(List.of(client("c1", ""), client("c2", "")))).isNull();
     }
 
     @Test
     void rejectsEnterpriseFeatures() {
-        assertThat(lan.refuse(List.of(with(client("c1", "x"), "fips", "yes"))))
+        assertThat(lan.reject(List.of(with(client("c1", "x"), "fips", "yes"))))
                 .isEqualTo("Member 'c1' is FIPS Consul; FIPS Consul is only available in Consul Enterprise");
-        assertThat(lan.refuse(List.of(with(client("c1", "x"), "ap", "p"))))
+        assertThat(lan.reject(List.of(with(client("c1", "x"), "ap", "p"))))
                 .isEqualTo("Member 'c1' part of partition 'p'; Partitions are a Consul Enterprise feature");
-        assertThat(lan.refuse(List.of(with(client("c1", "x"), "segment", "s"))))
+        assertThat(lan.reject(List.of(with(client("c1", "x"), "segment", "s"))))
                 .isEqualTo("Member 'c1' part of segment 's'; Network Segments are a Consul Enterprise feature");
     }
 
@@ -70,12 +70,12 @@ class AdmissionTest {
     @Test
     void reportsErrorsInConsulsOrder() {
         Member wrong = with(with(client("c1", "id-me"), "dc", "dc9"), "segment", "s");
-        assertThat(lan.refuse(List.of(wrong))).contains("node ID");
-        assertThat(lan.refuse(List.of(with(wrong, "id", "x")))).contains("datacenter");
-        assertThat(lan.refuse(List.of(with(wrong, "build", "0.8.4:1")))).contains("node ID");
-        assertThat(lan.refuse(List.of(with(client("c1", "ID-ME"), "dc", "dc1"))))
+        assertThat(lan.reject(List.of(wrong))).contains("node ID");
+        assertThat(lan.reject(List.of(with(wrong, "id", "x")))).contains("datacenter");
+        assertThat(lan.reject(List.of(with(wrong, "build", "0.8.4:1")))).contains("node ID");
+        assertThat(lan.reject(List.of(with(client("c1", "ID-ME"), "dc", "dc1"))))
                 .isNull();
-        assertThat(lan.refuse(List.of(with(client("c1", "x"), "dc", "DC1")))).contains("datacenter 'DC1'");
+        assertThat(lan.reject(List.of(with(client("c1", "x"), "dc", "DC1")))).contains("datacenter 'DC1'");
     }
 
     /** Observed in Consul 1.21.4: a member that is not a valid server may belong to any datacenter. */
@@ -83,21 +83,21 @@ class AdmissionTest {
     void memberWithInvalidTagsIsNotAServer() {
         Member far = with(server("s9", "9"), "dc", "dc9");
         for (String tag : List.of("port", "expect", "raft_vsn", "wan_join_port", "ft_x", "build", "vsn", "sl_a")) {
-            assertThat(lan.refuse(List.of(with(far, tag, "x")))).as(tag).isNull();
+            assertThat(lan.reject(List.of(with(far, tag, "x")))).as(tag).isNull();
         }
-        assertThat(lan.refuse(List.of(with(far, "grpc_port", "0")))).isNull();
-        assertThat(lan.refuse(List.of(with(with(far, "grpc_port", "x"), "grpc_tls_port", "5"))))
+        assertThat(lan.reject(List.of(with(far, "grpc_port", "0")))).isNull();
+        assertThat(lan.reject(List.of(with(with(far, "grpc_port", "x"), "grpc_tls_port", "5"))))
                 .isNotNull();
-        assertThat(lan.refuse(List.of(with(far, "sl_a", "1.2.3.4:5")))).isNotNull();
-        assertThat(lan.refuse(List.of(with(far, "grpc_port", "70000")))).isNotNull();
+        assertThat(lan.reject(List.of(with(far, "sl_a", "1.2.3.4:5")))).isNotNull();
+        assertThat(lan.reject(List.of(with(far, "grpc_port", "70000")))).isNotNull();
     }
 
     @Test
     void wanPoolAdmitsOnlyServers() {
-        assertThat(wan.refuse(List.of(server("s1.dc1", "x"), with(server("s1.dc2", "y"), "dc", "dc2"))))
+        assertThat(wan.reject(List.of(server("s1.dc1", "x"), with(server("s1.dc2", "y"), "dc", "dc2"))))
                 .isNull();
-        assertThat(wan.refuse(List.of(client("c1.dc1", "x")))).isEqualTo("Member 'c1.dc1' is not a server");
-        assertThat(wan.refuse(List.of(with(server("s1.dc1", "x"), "port", "none"))))
+        assertThat(wan.reject(List.of(client("c1.dc1", "x")))).isEqualTo("Member 'c1.dc1' is not a server");
+        assertThat(wan.reject(List.of(with(server("s1.dc1", "x"), "port", "none"))))
                 .isEqualTo("Member 's1.dc1' is not a server");
     }
 

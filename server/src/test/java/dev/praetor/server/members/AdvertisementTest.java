@@ -16,7 +16,7 @@ class AdvertisementTest {
     private final List<Member> members = new ArrayList<>(List.of(TestMembers.ours("me", "id-me")));
     private final List<Map<String, String>> lanUpdates = new ArrayList<>();
 
-    private final List<Boolean> wide = new ArrayList<>();
+    private final List<Boolean> wan = new ArrayList<>();
 
     private Advertisement advertisement(boolean joins) {
         Map<String, String> tags = TestMembers.server("me", "id-me").tags();
@@ -27,13 +27,13 @@ class AdvertisementTest {
             }
 
             @Override
-            public void local(Map<String, String> changed) {
+            public void setLanTags(Map<String, String> changed) {
                 lanUpdates.add(changed);
             }
 
             @Override
-            public void wide(boolean present) {
-                wide.add(present);
+            public void setWanPresence(boolean present) {
+                wan.add(present);
             }
         };
         return new Advertisement("dc1", tags, stage, joins);
@@ -48,17 +48,17 @@ class AdvertisementTest {
     @Test
     void advertisesImmediatelyWithoutJoin() {
         Advertisement advertisement = advertisement(false);
-        assertThat(advertisement.first()).containsEntry("role", "consul").containsEntry("praetor", "1");
+        assertThat(advertisement.currentTags()).containsEntry("role", "consul").containsEntry("praetor", "1");
         memberJoins(advertisement, TestMembers.ours("s2", "id-2"));
         memberJoins(advertisement, TestMembers.client("c1", "id-3"));
         assertThat(lanUpdates).isEmpty();
-        assertThat(wide).isEmpty();
+        assertThat(wan).isEmpty();
     }
 
     @Test
     void waitsForFirstJoin() {
         Advertisement advertisement = advertisement(true);
-        assertThat(ServerMember.of(TestMembers.member("me", advertisement.first())))
+        assertThat(ServerMember.of(TestMembers.member("me", advertisement.currentTags())))
                 .isNull();
         memberJoins(advertisement, TestMembers.ours("s2", "id-2"));
         assertThat(lanUpdates).isEmpty();
@@ -74,7 +74,7 @@ class AdvertisementTest {
         memberJoins(advertisement, TestMembers.server("consul", "id-2"));
         advertisement.joined();
         assertThat(lanUpdates).isEmpty();
-        assertThat(wide).containsExactly(false);
+        assertThat(wan).containsExactly(false);
     }
 
     @Test
@@ -90,7 +90,7 @@ class AdvertisementTest {
         memberJoins(advertisement, foreign.with(MemberStatus.LEFT));
         assertThat(lanUpdates).hasSize(2);
         assertThat(lanUpdates.getLast()).containsEntry("role", "consul");
-        assertThat(wide).containsExactly(false, true);
+        assertThat(wan).containsExactly(false, true);
     }
 
     @Test
@@ -99,15 +99,15 @@ class AdvertisementTest {
         memberJoins(
                 advertisement,
                 TestMembers.member("s2.dc1", TestMembers.ours("s2", "id-2").tags()));
-        assertThat(wide).isEmpty();
+        assertThat(wan).isEmpty();
         Member foreign = TestMembers.member(
                 "consul.dc1", TestMembers.server("consul", "id-3").tags());
         memberJoins(advertisement, foreign);
         assertThat(lanUpdates).hasSize(1);
-        assertThat(wide).containsExactly(false);
+        assertThat(wan).containsExactly(false);
         memberJoins(advertisement, foreign.with(MemberStatus.LEFT));
         assertThat(lanUpdates).hasSize(2);
-        assertThat(wide).containsExactly(false, true);
+        assertThat(wan).containsExactly(false, true);
     }
 
     @Test
@@ -115,13 +115,13 @@ class AdvertisementTest {
         Advertisement advertisement = advertisement(false);
         memberJoins(advertisement, TestMembers.with(TestMembers.server("far", "id-2"), "dc", "dc2"));
         assertThat(lanUpdates).isEmpty();
-        assertThat(wide).isEmpty();
+        assertThat(wan).isEmpty();
     }
 
     @Test
     void clientsDoNotSeeTheMark() {
         Map<String, String> tags = TestMembers.server("me", "id-me").tags();
-        assertThat(PraetorMark.without(PraetorMark.on(tags))).isEqualTo(tags);
-        assertThat(PraetorMark.without(tags)).isSameAs(tags);
+        assertThat(PraetorTag.without(PraetorTag.addTo(tags))).isEqualTo(tags);
+        assertThat(PraetorTag.without(tags)).isSameAs(tags);
     }
 }

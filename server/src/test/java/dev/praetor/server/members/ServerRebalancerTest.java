@@ -6,10 +6,10 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.wire.MsgpackWriter;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.route.PeerClient;
-import dev.praetor.server.route.RpcException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ class ServerRebalancerTest {
         }
 
         @Override
-        public void fellSilent() {
+        public void noneResponded() {
             events.add(name + ": none");
         }
     }
@@ -72,7 +72,7 @@ class ServerRebalancerTest {
                 List.of(new Known("near", List.of(ONE, OTHER), events), new Known("far", List.of(ONE), events));
         try (ServerRebalancer rebalancing =
                 new ServerRebalancer(() -> groups, new PeerClient(new Network()), timers, new Random(1))) {
-            rebalancing.begin();
+            rebalancing.start();
             assertThat(events).isEmpty();
             timers.advance(ROUND);
             assertThat(events).containsExactly("near: one", "far: one");
@@ -92,7 +92,7 @@ class ServerRebalancerTest {
         List<Known> groups = List.of(new Known("far", List.of(ONE, OTHER), events));
         try (ServerRebalancer rebalancing =
                 new ServerRebalancer(() -> groups, new PeerClient(new Network()), timers, new Random(1))) {
-            rebalancing.begin();
+            rebalancing.start();
             for (int second = 0; events.isEmpty() && second < ROUND.toSeconds(); second++) {
                 timers.advance(Duration.ofSeconds(1));
             }

@@ -42,7 +42,7 @@ final class TestMembers {
 
     static Member ours(String name, String id) {
         Member server = server(name, id);
-        return member(name, PraetorMark.on(server.tags()));
+        return member(name, PraetorTag.addTo(server.tags()));
     }
 
     static Member member(String name, Map<String, String> tags) {

@@ -2,7 +2,7 @@ package dev.praetor.server.module;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.state.StateMachine;
+import dev.praetor.state.machine.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

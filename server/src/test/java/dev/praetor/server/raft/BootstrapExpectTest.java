@@ -20,10 +20,10 @@ class BootstrapExpectTest {
     private final ManualTimers timers = new ManualTimers(new ManualClock());
     private final List<ExpectedServers.Candidate> servers = new ArrayList<>(List.of(server("a")));
     private final Map<String, Reply<List<String>>> peers = new HashMap<>();
-    private final List<String> asked = new ArrayList<>();
+    private final List<String> requested = new ArrayList<>();
     private final RecordingLog log = new RecordingLog();
     private final BootstrapExpect expect = new BootstrapExpect(
-            new ExpectedServers(3, "dc1"), "a", () -> List.copyOf(servers), log, this::ask, timers, Runnable::run);
+            new ExpectedServers(3, "dc1"), "a", () -> List.copyOf(servers), log, this::call, timers, Runnable::run);
 
     private static final class RecordingLog implements BootstrapExpect.Log {
 
@@ -55,8 +55,8 @@ class BootstrapExpectTest {
                 ours);
     }
 
-    private Reply<List<String>> ask(ServerAddress server) {
-        asked.add(server.nodeName());
+    private Reply<List<String>> call(ServerAddress server) {
+        requested.add(server.nodeName());
         return peers.getOrDefault(server.nodeName(), Reply.of(List.of()));
     }
 
@@ -64,7 +64,7 @@ class BootstrapExpectTest {
     void waitsForAll() {
         servers.add(server("b"));
         expect.check();
-        assertThat(asked).isEmpty();
+        assertThat(requested).isEmpty();
         assertThat(log.members).isEmpty();
     }
 
@@ -72,10 +72,10 @@ class BootstrapExpectTest {
     void bootstrapsWhenAllArePresentAndNoneHasPeers() {
         servers.addAll(List.of(server("b"), server("c")));
         expect.check();
-        assertThat(asked).containsExactly("node-b", "node-c");
+        assertThat(requested).containsExactly("node-b", "node-c");
         assertThat(log.members).containsExactly("a", "b", "c");
         expect.check();
-        assertThat(asked).as("once only").hasSize(2);
+        assertThat(requested).as("once only").hasSize(2);
     }
 
     @Test
@@ -105,7 +105,7 @@ class BootstrapExpectTest {
         peers.put("node-b", Reply.failed(new IllegalStateException("connection refused")));
         expect.check();
         timers.advance(Duration.ofSeconds(31));
-        assertThat(asked).hasSize(6);
+        assertThat(requested).hasSize(6);
         peers.clear();
         expect.check();
         assertThat(log.members).hasSize(3);

@@ -17,18 +17,19 @@ import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenDeleteRequest;
 import dev.praetor.model.acl.ACLTokenSetRequest;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.RunToCompletion;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.auth.remote.AclTtls;
-import dev.praetor.server.leader.LeaderDuty;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.leader.LeaderObserver.Work;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.table.Table;
 import java.time.Duration;
@@ -57,7 +58,7 @@ class AclReplicationTest {
     private final PrimarySettings settings =
             new PrimarySettings("dc2", TestServer.DATACENTER, true, () -> secret, AclTtls.DEFAULT);
     private final AclReplicationTracker status = new AclReplicationTracker(settings, secondary.clock);
-    private final List<LeaderDuty> duties = AclReplication.duties(
+    private final List<LeaderTask> tasks = AclReplication.tasks(
             new ReplicationTools(
                     settings,
                     new Primary() {
@@ -82,15 +83,15 @@ class AclReplicationTest {
                     new RunToCompletion(),
                     new LeaderObserver() {
                         @Override
-                        public void took(Work work, long tookNanos) {}
+                        public void recordDuration(Work work, long tookNanos) {}
 
                         @Override
-                        public void copied(String kind, long index) {
+                        public void replicated(String kind, long index) {
                             metrics.put(kind, index);
                         }
 
                         @Override
-                        public void notCopied(String kind) {
+                        public void replicationFailed(String kind) {
                             metrics.put(kind, -1L);
                         }
                     }),
@@ -101,14 +102,13 @@ class AclReplicationTest {
 
     @AfterEach
     void close() {
-        duties.reversed().forEach(LeaderDuty::stop);
+        tasks.reversed().forEach(LeaderTask::stop);
         secondary.close();
         primary.close();
     }
 
     private void lead() {
-        duties.forEach(
-                duty -> duty.start(secondary.node.consensus().leadership().term()));
+        tasks.forEach(task -> task.start(secondary.node.consensus().leadership().term()));
         secondary.pass(Duration.ofMillis(50));
     }
 
@@ -124,7 +124,7 @@ class AclReplicationTest {
         primary.call(AclMethods.POLICY_DELETE, new ACLPolicyDeleteRequest(policy.id(), "", AS_ROOT));
         secondary.pass(Duration.ofSeconds(2));
         assertReplicated();
-        ACLReplicationStatus now = status.now();
+        ACLReplicationStatus now = status.status();
         assertThat(now.enabled() && now.running()).isTrue();
         assertThat(now.sourceDatacenter()).isEqualTo(TestServer.DATACENTER);
         assertThat(now.replicationType()).isEqualTo("tokens");
@@ -185,19 +185,19 @@ class AclReplicationTest {
     void retriesUnreachablePrimaryAndKeepsLastError() {
         reachable = false;
         lead();
-        assertThat(status.now().lastErrorMessage()).isEqualTo("No path to datacenter");
-        assertThat(status.now().lastError().toEpochMilli() % 1000).isZero();
+        assertThat(status.status().lastErrorMessage()).isEqualTo("No path to datacenter");
+        assertThat(status.status().lastError().toEpochMilli() % 1000).isZero();
         assertThat(metrics).isEqualTo(Map.of("acl-policies", -1L, "acl-roles", -1L, "acl-tokens", -1L));
         reachable = true;
         set("p1", "");
         secondary.pass(Duration.ofSeconds(3));
         assertReplicated();
-        assertThat(status.now().lastErrorMessage()).isEqualTo("No path to datacenter");
-        assertThat(status.now().lastSuccess()).isAfter(status.now().lastError());
+        assertThat(status.status().lastErrorMessage()).isEqualTo("No path to datacenter");
+        assertThat(status.status().lastSuccess()).isAfter(status.status().lastError());
         assertThat(metrics)
-                .containsEntry("acl-policies", status.now().replicatedIndex())
-                .containsEntry("acl-roles", status.now().replicatedRoleIndex())
-                .containsEntry("acl-tokens", status.now().replicatedTokenIndex());
+                .containsEntry("acl-policies", status.status().replicatedIndex())
+                .containsEntry("acl-roles", status.status().replicatedRoleIndex())
+                .containsEntry("acl-tokens", status.status().replicatedTokenIndex());
     }
 
     /** A new server may become leader long before it joins the WAN pool, and should not wait out the backoff. */
@@ -219,8 +219,8 @@ class AclReplicationTest {
         secret = "";
         lead();
         assertThat(rows(secondary, AclTables.POLICIES, ACLPolicy::id)).isEmpty();
-        assertThat(status.now().running()).isTrue();
-        assertThat(status.now().lastErrorMessage()).isEmpty();
+        assertThat(status.status().running()).isTrue();
+        assertThat(status.status().lastErrorMessage()).isEmpty();
         secret = ROOT;
         secondary.pass(Duration.ofSeconds(2));
         assertReplicated();
@@ -236,7 +236,7 @@ class AclReplicationTest {
         secondary.pass(Duration.ofMinutes(10));
         token(set("latest", ""), false);
         secondary.pass(Duration.ofMinutes(10));
-        assertThat(status.now().lastErrorMessage())
+        assertThat(status.status().lastErrorMessage())
                 .isEqualTo("failed to retrieve unredacted tokens - replication token in use does not grant acl:write");
         assertThat(rows(secondary, AclTables.TOKENS, ACLToken::accessorId))
                 .containsKeys(reader.accessorId(), later.accessorId());
@@ -247,11 +247,11 @@ class AclReplicationTest {
     @Test
     void stopsWhenTermEnds() {
         lead();
-        duties.reversed().forEach(LeaderDuty::stop);
+        tasks.reversed().forEach(LeaderTask::stop);
         ACLPolicy late = set("late", "");
         secondary.pass(Duration.ofMinutes(10));
         assertThat(rows(secondary, AclTables.POLICIES, ACLPolicy::id)).doesNotContainKey(late.id());
-        assertThat(status.now().running()).isFalse();
+        assertThat(status.status().running()).isFalse();
     }
 
     /** Applies random changes in the primary, with random outages. */

@@ -9,14 +9,15 @@ import dev.praetor.model.config.entry.ExportedServicesConfigEntry;
 import dev.praetor.model.config.entry.ExportedServicesConfigEntryBuilder;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntryBuilder;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.ConfigMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.RunToCompletion;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.auth.remote.AclTtls;
 import dev.praetor.server.leader.LeaderObserver;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.ConfigMethods;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.state.config.ListConfigEntries;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ class ConfigReplicationTest {
                     new RunToCompletion(),
                     LeaderObserver.NONE),
             false,
-            Pace::ofOthers,
+            Pacing::standard,
             RoundObserver.NONE);
 
     @AfterEach

@@ -18,15 +18,16 @@ import dev.praetor.model.acl.ACLTokenListRequest;
 import dev.praetor.model.acl.ACLTokenSetRequest;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ServiceConfigEntryBuilder;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.ConfigMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.auth.remote.AclTtls;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.ConfigMethods;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.server.settings.PrimarySettings;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -93,7 +94,7 @@ class PrimaryRouterTest {
                 ConfigEntryRequest.UPSERT,
                 new ServiceConfigEntryBuilder().name("web").build(),
                 TestServer.NO_TOKEN);
-        call(new PrimaryRouter(next, PrimarySettings.here("dc1"), false), ConfigMethods.APPLY, request);
+        call(new PrimaryRouter(next, PrimarySettings.forPrimary("dc1"), false), ConfigMethods.APPLY, request);
         assertThat(routed).containsExactly("ConfigEntry.Apply dc1");
     }
 
@@ -141,7 +142,7 @@ class PrimaryRouterTest {
 
     @Test
     void primaryForwardsNothing() {
-        assertThat(sent(new PrimaryRouter(next, PrimarySettings.here("dc2"), true)))
+        assertThat(sent(new PrimaryRouter(next, PrimarySettings.forPrimary("dc2"), true)))
                 .noneMatch(call -> call.contains("dc1"));
     }
 }

@@ -8,6 +8,7 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.protocol.RpcException;
 import org.junit.jupiter.api.Test;
 
 /** The memory limit for RPC requests in progress. */

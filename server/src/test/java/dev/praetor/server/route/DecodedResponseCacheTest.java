@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.model.catalog.IndexedServices;
 import dev.praetor.model.request.QueryMeta;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.StatusMethods;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +22,11 @@ class DecodedResponseCacheTest {
     private static byte[] body(String service, long index) {
         QueryMeta meta = new QueryMeta(index, Duration.ZERO, true, "", false, 0, false);
         return CallBodies.encode(
-                new IndexedServices(Map.of(service, List.of("v1")), meta), Methods.CATALOG_LIST_SERVICES.replyCodec());
+                new IndexedServices(Map.of(service, List.of("v1")), meta), CatalogMethods.LIST_SERVICES.replyCodec());
     }
 
     private RpcResponse<IndexedServices> read(String service, long index) {
-        return replies.read(Methods.CATALOG_LIST_SERVICES, body(service, index));
+        return replies.read(CatalogMethods.LIST_SERVICES, body(service, index));
     }
 
     @Test
@@ -53,7 +58,7 @@ class DecodedResponseCacheTest {
 
     @Test
     void cachesOnlyCatalogResponses() {
-        byte[] body = CallBodies.encode(Nothing.INSTANCE, Methods.STATUS_PING.replyCodec());
-        assertThat(replies.read(Methods.STATUS_PING, body).encodings()).isEqualTo(Encodings.NONE);
+        byte[] body = CallBodies.encode(Nothing.INSTANCE, StatusMethods.PING.replyCodec());
+        assertThat(replies.read(StatusMethods.PING, body).encodings()).isEqualTo(Encodings.NONE);
     }
 }

@@ -8,11 +8,20 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.IndexedDirEntries;
-import dev.praetor.model.request.KVSRequestCodec;
+import dev.praetor.model.kv.KVSRequestCodec;
 import dev.praetor.model.request.KeyRequest;
 import dev.praetor.model.request.QueryMetaCodec;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.RaftIndex;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -46,16 +55,18 @@ class MsgpackRouterTest {
                 return Reply.of(new RpcResponse<>((R) entries, (form, encoder) -> new byte[] {1}));
             }
         });
-        RpcResponse<IndexedDirEntries> answer = success(router.call(Methods.KVS_GET, request, CALLER));
+        RpcResponse<IndexedDirEntries> response = success(router.call(KvMethods.GET, request, CALLER));
         assertThat(seen).singleElement().isEqualTo(request).isNotSameAs(request);
-        assertThat(answer.value()).isEqualTo(entries).isNotSameAs(entries);
-        assertThat(answer.encodings()).as("shared encodings are not forwarded").isSameAs(Encodings.NONE);
+        assertThat(response.value()).isEqualTo(entries).isNotSameAs(entries);
+        assertThat(response.encodings())
+                .as("shared encodings are not forwarded")
+                .isSameAs(Encodings.NONE);
     }
 
     @Test
     void passesFailureAsMessage() {
         Router router = new MsgpackRouter(answering(Reply.failed(new RpcException("No cluster leader"))));
-        assertThat(failure(router.call(Methods.KVS_APPLY, KVSRequestCodec.ZERO, CALLER)))
+        assertThat(failure(router.call(KvMethods.APPLY, KVSRequestCodec.ZERO, CALLER)))
                 .isInstanceOf(RpcException.class)
                 .hasMessage("No cluster leader");
     }
@@ -64,8 +75,8 @@ class MsgpackRouterTest {
     void roundTripsEmptyResponse() {
         Router router = new MsgpackRouter(answering(Reply.of(new RpcResponse<>(Nothing.INSTANCE, Encodings.NONE))));
         Reply<RpcResponse<Nothing>> reply = router.call(
-                Methods.CATALOG_DEREGISTER,
-                Methods.CATALOG_DEREGISTER.requestCodec().zero(),
+                CatalogMethods.DEREGISTER,
+                CatalogMethods.DEREGISTER.requestCodec().zero(),
                 CALLER);
         assertThat(success(reply).value()).isSameAs(Nothing.INSTANCE);
     }
@@ -74,7 +85,7 @@ class MsgpackRouterTest {
     void propagatesCancellation() {
         AtomicBoolean cancelled = new AtomicBoolean();
         Router router = new MsgpackRouter(answering(new PendingReply<>(() -> cancelled.set(true))));
-        router.call(Methods.KVS_APPLY, KVSRequestCodec.ZERO, CALLER).cancel();
+        router.call(KvMethods.APPLY, KVSRequestCodec.ZERO, CALLER).cancel();
         assertThat(cancelled).isTrue();
     }
 

@@ -9,6 +9,8 @@ import dev.praetor.base.time.ManualTimers;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.protocol.Routing;
+import dev.praetor.protocol.TryAgainException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +39,7 @@ class PlacementTest {
     void forwardsRequestForAnotherDatacenter() {
         Routing<String> write = Routing.write(datacenter -> datacenter, _ -> "");
         placement
-                .answer(write, "dc2", this::tooEarlyAtFirst, this::tooEarlyAtFirst, name -> Reply.of("at " + name))
+                .dispatch(write, "dc2", this::tooEarlyAtFirst, this::tooEarlyAtFirst, name -> Reply.of("at " + name))
                 .whenDone(outcomes::add);
         assertThat(outcomes).containsExactly(new Outcome.Success<>("at dc2"));
         assertThat(attempts).isZero();
@@ -51,7 +53,7 @@ class PlacementTest {
             outcomes.clear();
             QueryOptions request = new QueryOptionsBuilder().allowStale(stale).build();
             placement
-                    .answer(READ, request, this::tooEarlyAtFirst, this::tooEarlyAtFirst, Reply::of)
+                    .dispatch(READ, request, this::tooEarlyAtFirst, this::tooEarlyAtFirst, Reply::of)
                     .whenDone(outcomes::add);
             timers.advance(Duration.ofSeconds(1));
             assertThat(outcomes).containsExactly(new Outcome.Success<>("done"));

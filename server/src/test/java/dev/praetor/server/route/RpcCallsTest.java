@@ -7,7 +7,14 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.IndexedServices;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.request.QueryMeta;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.CallOrigin;
+import dev.praetor.server.dispatch.Services;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -27,19 +34,19 @@ class RpcCallsTest {
         return new QueryMeta(index, lastContact, true, "", false, 0, false);
     }
 
-    private byte[] ask() {
+    private byte[] call() {
         RpcCalls calls = new RpcCalls(
                 Services.builder()
-                        .add(Methods.CATALOG_LIST_SERVICES, (request, caller) -> answer())
+                        .add(CatalogMethods.LIST_SERVICES, (request, caller) -> response())
                         .build(),
                 new Router() {
                     @Override
                     @SuppressWarnings("unchecked") // the test calls only one method
                     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-                        return (Reply<RpcResponse<R>>) (Reply<?>) answer();
+                        return (Reply<RpcResponse<R>>) (Reply<?>) response();
                     }
                 });
-        byte[] request = CallBodies.encode(DCSpecificRequestCodec.ZERO, Methods.CATALOG_LIST_SERVICES.requestCodec());
+        byte[] request = CallBodies.encode(DCSpecificRequestCodec.ZERO, CatalogMethods.LIST_SERVICES.requestCodec());
         AtomicReference<byte[]> body = new AtomicReference<>(new byte[0]);
         calls.call("Catalog.ListServices", request, ORIGIN).whenDone(outcome -> {
             if (outcome instanceof Outcome.Success<byte[]>(byte[] reply)) {
@@ -49,32 +56,32 @@ class RpcCallsTest {
         return body.get();
     }
 
-    private Reply<RpcResponse<IndexedServices>> answer() {
+    private Reply<RpcResponse<IndexedServices>> response() {
         return Reply.of(new RpcResponse<>(new IndexedServices(Map.of("web", List.of("v1")), meta), encodings));
     }
 
     private static QueryMeta metaOf(byte[] body) {
-        return CallBodies.decode(body, Methods.CATALOG_LIST_SERVICES.replyCodec())
+        return CallBodies.decode(body, CatalogMethods.LIST_SERVICES.replyCodec())
                 .meta();
     }
 
     @Test
     void equalRepliesShareTheirBytes() {
-        byte[] first = ask();
+        byte[] first = call();
         assertThat(metaOf(first)).isEqualTo(meta);
-        assertThat(ask()).isSameAs(first);
+        assertThat(call()).isSameAs(first);
     }
 
     @Test
     void newIndexIsEncodedAgain() {
-        ask();
+        call();
         meta = meta(8, Duration.ZERO);
-        assertThat(metaOf(ask()).index()).isEqualTo(8);
+        assertThat(metaOf(call()).index()).isEqualTo(8);
     }
 
     @Test
     void doesNotCacheFollowerResponses() {
         meta = meta(7, Duration.ofMillis(3));
-        assertThat(ask()).isNotSameAs(ask());
+        assertThat(call()).isNotSameAs(call());
     }
 }

@@ -13,20 +13,20 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.local.LocalConsensus;
 import dev.praetor.model.kv.DirEntryBuilder;
-import dev.praetor.model.request.KVSRequest;
+import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.snapshot.SnapshotRequest;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.Placement;
-import dev.praetor.server.route.RpcException;
 import dev.praetor.server.wan.DatacenterRoutes;
 import dev.praetor.state.ChangeSet;
-import dev.praetor.state.StateMachine;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
 import dev.praetor.state.kv.ListEntries;
+import dev.praetor.state.machine.StateMachine;
+import dev.praetor.state.modules.MessageType;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -73,7 +73,7 @@ class LocalSnapshotsTest {
                 replaced.incrementAndGet();
             }
         };
-        consensus = LocalConsensus.alone(
+        consensus = LocalConsensus.singleNode(
                 new Member("a", "127.0.0.1:8300", true), new StateMachine(10), listener, Clock.SYSTEM, timers);
         snapshots = service(Long.MAX_VALUE, 0);
     }

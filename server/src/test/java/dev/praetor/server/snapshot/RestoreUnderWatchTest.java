@@ -8,17 +8,17 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.request.RestoreRequest;
-import dev.praetor.model.request.SessionRequest;
 import dev.praetor.model.request.SessionSpecificRequest;
 import dev.praetor.model.session.SessionBuilder;
+import dev.praetor.model.session.SessionRequest;
+import dev.praetor.protocol.SessionMethods;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.Methods;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.snapshot.RestoreSteps;
 import dev.praetor.state.snapshot.StateStreamWriter;
 import java.io.ByteArrayInputStream;
@@ -132,7 +132,7 @@ class RestoreUnderWatchTest {
 
     private static String session(TestServer server) {
         return server.call(
-                Methods.SESSION_APPLY,
+                SessionMethods.APPLY,
                 new SessionRequest(
                         "",
                         "create",
@@ -141,7 +141,7 @@ class RestoreUnderWatchTest {
     }
 
     private static boolean exists(TestServer server, String id) {
-        return server.call(Methods.SESSION_GET, new SessionSpecificRequest("", id, "", TestServer.DEFAULT))
+        return server.call(SessionMethods.GET, new SessionSpecificRequest("", id, "", TestServer.DEFAULT))
                         .sessions()
                 != null;
     }

@@ -54,7 +54,7 @@ class DatacentersTest {
     @Test
     void unreachableDatacenterRecoversOnMemberUpdate() {
         publish(MemberEvent.Kind.JOINED, server("a", "dc2", 1));
-        datacenters.fellSilent("dc2");
+        datacenters.markUnresponsive("dc2");
         assertThatThrownBy(this::selectedPort).hasMessage("Remote DC has no server currently reachable");
         assertThat(datacenters.names()).containsExactly("dc2");
         publish(MemberEvent.Kind.UPDATED, server("a", "dc2", 3));

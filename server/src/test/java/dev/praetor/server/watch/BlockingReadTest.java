@@ -7,8 +7,8 @@ import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.request.KeyRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.protocol.KvMethods;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.Methods;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class BlockingReadTest {
     @Test
     void theIndexIsAtLeastOneForAnEmptyTable() { // row 1.6
         assertThat(index(server.get("nothing"))).isEqualTo(1);
-        assertThat(index(server.call(Methods.KVS_LIST, new KeyRequest("", Bytes.EMPTY, TestServer.DEFAULT))))
+        assertThat(index(server.call(KvMethods.LIST, new KeyRequest("", Bytes.EMPTY, TestServer.DEFAULT))))
                 .isEqualTo(1);
     }
 
@@ -107,7 +107,7 @@ class BlockingReadTest {
                 .maxQueryTime(Duration.ofHours(5))
                 .build();
         TestServer.Call<IndexedDirEntries> call =
-                server.start(Methods.KVS_GET, new KeyRequest("", Bytes.of("a"), options));
+                server.start(KvMethods.GET, new KeyRequest("", Bytes.of("a"), options));
         server.pass(Duration.ofMinutes(10).minusMillis(1));
         assertThat(call.isDone()).isFalse();
         server.pass(Duration.ofMinutes(10).dividedBy(16).plusMillis(2));
@@ -130,9 +130,9 @@ class BlockingReadTest {
         server.put("a", "1");
         int timers = server.timers.waiting();
         TestServer.Call<IndexedDirEntries> call = server.watch("a", index(server.get("a")));
-        assertThat(server.node.watches().figures().waiters()).isEqualTo(1);
+        assertThat(server.node.watches().metrics().waiters()).isEqualTo(1);
         call.cancel();
-        assertThat(server.node.watches().figures().waiters()).isZero();
+        assertThat(server.node.watches().metrics().waiters()).isZero();
         assertThat(server.timers.waiting()).isEqualTo(timers);
         server.put("a", "2");
         assertThat(call.isDone()).isFalse();
@@ -146,7 +146,7 @@ class BlockingReadTest {
                 .requireConsistent(true)
                 .build();
         TestServer.Call<IndexedDirEntries> call =
-                server.start(Methods.KVS_GET, new KeyRequest("", Bytes.of("a"), options));
+                server.start(KvMethods.GET, new KeyRequest("", Bytes.of("a"), options));
         assertThat(call.isDone()).isFalse();
         server.put("a", "2");
         assertThat(call.value().meta().knownLeader()).isTrue();
@@ -156,10 +156,10 @@ class BlockingReadTest {
     void unusedViewsAreDroppedAfterAWhile() {
         server.put("a", "1");
         server.watch("a", index(server.get("a"))).cancel();
-        assertThat(server.node.watches().figures().subscriptions()).isEqualTo(1);
+        assertThat(server.node.watches().metrics().subscriptions()).isEqualTo(1);
         server.pass(Duration.ofSeconds(61));
-        assertThat(server.node.watches().figures().subscriptions()).isZero();
-        assertThat(server.node.watches().figures().encodedBytes()).isZero();
+        assertThat(server.node.watches().metrics().subscriptions()).isZero();
+        assertThat(server.node.watches().metrics().encodedBytes()).isZero();
     }
 
     @Test
@@ -167,19 +167,19 @@ class BlockingReadTest {
         server.put("a", "1");
         KeyRequest all = new KeyRequest("", Bytes.of("a"), TestServer.DEFAULT);
         byte[] first = {1};
-        server.call(Methods.KVS_LIST, all);
-        assertThat(server.start(Methods.KVS_LIST, all).answer().encodings().get("json", () -> first))
+        server.call(KvMethods.LIST, all);
+        assertThat(server.start(KvMethods.LIST, all).response().encodings().get("json", () -> first))
                 .isSameAs(first);
-        assertThat(server.start(Methods.KVS_LIST, all).answer().encodings().get("json", () -> new byte[0]))
+        assertThat(server.start(KvMethods.LIST, all).response().encodings().get("json", () -> new byte[0]))
                 .isSameAs(first);
         server.put("b", "unrelated");
-        assertThat(server.start(Methods.KVS_LIST, all).answer().encodings().get("json", () -> new byte[0]))
+        assertThat(server.start(KvMethods.LIST, all).response().encodings().get("json", () -> new byte[0]))
                 .isSameAs(first);
         server.put("a/b", "2");
-        TestServer.Call<IndexedDirEntries> after = server.start(Methods.KVS_LIST, all);
+        TestServer.Call<IndexedDirEntries> after = server.start(KvMethods.LIST, all);
         assertThat(after.value().entries()).hasSize(2);
         byte[] second = {2};
-        assertThat(after.answer().encodings().get("json", () -> second)).isSameAs(second);
-        assertThat(server.node.watches().figures().encodedBytes()).isEqualTo(1);
+        assertThat(after.response().encodings().get("json", () -> second)).isSameAs(second);
+        assertThat(server.node.watches().metrics().encodedBytes()).isEqualTo(1);
     }
 }

@@ -8,10 +8,9 @@ import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryReader;
 import dev.praetor.model.intention.IntentionQueryExact;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
 import dev.praetor.state.config.GetConfigEntry;
 import dev.praetor.state.config.GetIntention;
 import dev.praetor.state.config.ListConfigEntries;
@@ -19,6 +18,7 @@ import dev.praetor.state.config.ListEntriesOfKinds;
 import dev.praetor.state.config.ListIntentions;
 import dev.praetor.state.config.MatchIntentions;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.modules.MessageType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,10 +68,10 @@ class ConfigEntryWatchTest {
     void unrelatedWriteCausesNoEvaluation(Query<?> query, String unrelated, String related) {
         long before = write(DEFAULTS + "/first");
         List<Long> woken = read(query, TestServer.blocking(before));
-        long evaluations = watches.figures().evaluations();
+        long evaluations = watches.metrics().evaluations();
 
         write(unrelated);
-        assertThat(watches.figures().evaluations()).isEqualTo(evaluations);
+        assertThat(watches.metrics().evaluations()).isEqualTo(evaluations);
         assertThat(woken).isEmpty();
 
         long index = write(related);

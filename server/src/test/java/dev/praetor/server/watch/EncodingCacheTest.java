@@ -13,11 +13,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EncodingCacheTest {
 
     private final EncodingCache cache = new EncodingCache(100);
-    private final AtomicInteger made = new AtomicInteger();
+    private final AtomicInteger created = new AtomicInteger();
 
     private byte[] encode(SharedEncodings encodings, String form, int length) {
         return encodings.get(form, () -> {
-            made.incrementAndGet();
+            created.incrementAndGet();
             return new byte[length];
         });
     }
@@ -28,7 +28,7 @@ class EncodingCacheTest {
         byte[] first = encode(encodings, "json", 10);
         assertThat(encode(encodings, "json", 10)).isSameAs(first);
         assertThat(encode(encodings, "pretty", 20)).hasSize(20);
-        assertThat(made).hasValue(2);
+        assertThat(created).hasValue(2);
         assertThat(cache.bytes()).isEqualTo(30);
     }
 
@@ -42,9 +42,9 @@ class EncodingCacheTest {
         encode(new SharedEncodings(cache), "json", 40);
         assertThat(cache.bytes()).isEqualTo(80);
         encode(used, "json", 40);
-        assertThat(made).hasValue(3);
+        assertThat(created).hasValue(3);
         encode(unused, "json", 40);
-        assertThat(made).hasValue(4);
+        assertThat(created).hasValue(4);
     }
 
     @Test

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.request.KeyRequest;
+import dev.praetor.protocol.KvMethods;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.Methods;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -21,23 +21,23 @@ class IdleViewsTest {
     }
 
     private void list(String prefix) {
-        server.call(Methods.KVS_LIST, new KeyRequest("", Bytes.of(prefix), TestServer.DEFAULT));
+        server.call(KvMethods.LIST, new KeyRequest("", Bytes.of(prefix), TestServer.DEFAULT));
     }
 
-    private WatchMetrics figures() {
-        return server.node.watches().figures();
+    private WatchMetrics metrics() {
+        return server.node.watches().metrics();
     }
 
     @Test
     void cachesResultFromSecondRead() {
         list("a");
-        assertThat(figures().subscriptions()).isZero();
+        assertThat(metrics().subscriptions()).isZero();
         list("a");
-        assertThat(figures().subscriptions()).isEqualTo(1);
-        long evaluations = figures().evaluations();
+        assertThat(metrics().subscriptions()).isEqualTo(1);
+        long evaluations = metrics().evaluations();
         list("a");
         list("a");
-        assertThat(figures().evaluations() - evaluations).isLessThanOrEqualTo(1);
+        assertThat(metrics().evaluations() - evaluations).isLessThanOrEqualTo(1);
     }
 
     @Test
@@ -47,8 +47,8 @@ class IdleViewsTest {
             list("p" + number);
             list("p" + number);
         }
-        assertThat(figures().idleViews()).isLessThanOrEqualTo(bound);
-        assertThat(figures().subscriptions()).isLessThanOrEqualTo(bound);
+        assertThat(metrics().idleViews()).isLessThanOrEqualTo(bound);
+        assertThat(metrics().subscriptions()).isLessThanOrEqualTo(bound);
     }
 
     @Test
@@ -61,7 +61,7 @@ class IdleViewsTest {
             server.pass(Duration.ofSeconds(20));
             list("a");
         }
-        assertThat(figures().subscriptions()).isEqualTo(1);
+        assertThat(metrics().subscriptions()).isEqualTo(1);
     }
 
     @Test
@@ -69,7 +69,7 @@ class IdleViewsTest {
         server.put("k", "v");
         TestServer.Call<?> call = server.watch("k", server.get("k").meta().index());
         server.pass(Duration.ofSeconds(200));
-        assertThat(figures().subscriptions()).isEqualTo(1);
+        assertThat(metrics().subscriptions()).isEqualTo(1);
         server.put("k", "w");
         assertThat(call.isDone()).isTrue();
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntry;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.kv.ListEntries;
 import java.time.Duration;
@@ -79,7 +79,7 @@ class QuerySubscriptionTest {
         following.close();
         server.put("a/1", "x");
         assertThat(received).hasSize(1);
-        assertThat(server.node.watches().figures().waiters()).isZero();
+        assertThat(server.node.watches().metrics().waiters()).isZero();
     }
 
     @Test

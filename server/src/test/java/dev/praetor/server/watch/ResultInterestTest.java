@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.model.kv.DirEntry;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.interest.Query;
@@ -91,9 +91,9 @@ class ResultInterestTest {
     void interestFollowsTheResult() {
         server.put("a", "a2");
         server.put("link", "b");
-        long evaluations = watches.figures().evaluations();
+        long evaluations = watches.metrics().evaluations();
         server.put("a", "a3");
-        assertThat(watches.figures().evaluations()).isEqualTo(evaluations);
+        assertThat(watches.metrics().evaluations()).isEqualTo(evaluations);
         server.put("b", "b2");
         server.put("link", "a");
         assertThat(values).map(Bytes::toString).containsExactly("a1", "a2", "b1", "b2", "a3");

@@ -13,14 +13,14 @@ class WaitTimeTest {
 
     @ParameterizedTest
     @CsvSource({"PT0S, PT5M", "PT-3S, PT5M", "PT0.02S, PT0.02S", "PT10S, PT10S", "PT10M, PT10M", "PT700S, PT10M"})
-    void boundsRequestedWaitAndAddsJitter(Duration asked, Duration least) {
+    void boundsRequestedWaitAndAddsJitter(Duration requested, Duration min) {
         Random random = new Random(7);
         Duration longest = Duration.ZERO;
         for (int count = 0; count < 1000; count++) {
-            Duration wait = WaitTime.of(asked, QueryTimes.DEFAULT, random);
-            assertThat(wait).isBetween(least, least.plus(least.dividedBy(16)));
+            Duration wait = WaitTime.of(requested, QueryTimes.DEFAULT, random);
+            assertThat(wait).isBetween(min, min.plus(min.dividedBy(16)));
             longest = longest.compareTo(wait) > 0 ? longest : wait;
         }
-        assertThat(longest).isGreaterThan(least.plus(least.dividedBy(20)));
+        assertThat(longest).isGreaterThan(min.plus(min.dividedBy(20)));
     }
 }

@@ -9,13 +9,13 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
-import dev.praetor.model.request.KVSRequest;
+import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.request.KeyRequest;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ class WatchConcurrencyTest {
         CountDownLatch done = new CountDownLatch(1);
         node.router()
                 .call(
-                        Methods.KVS_APPLY,
+                        KvMethods.APPLY,
                         new KVSRequest(
                                 "",
                                 "set",
@@ -64,8 +64,7 @@ class WatchConcurrencyTest {
     }
 
     private Reply<RpcResponse<IndexedDirEntries>> read(String key, long index) {
-        return node.router()
-                .call(Methods.KVS_GET, new KeyRequest("", Bytes.of(key), TestServer.blocking(index)), CALLER);
+        return node.router().call(KvMethods.GET, new KeyRequest("", Bytes.of(key), TestServer.blocking(index)), CALLER);
     }
 
     private long index(String key) {
@@ -141,7 +140,7 @@ class WatchConcurrencyTest {
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> pollers.stream().allMatch(poller -> poller.seen == index(poller.key)));
         assertThat(pollers).as("seed %d", seed).noneMatch(poller -> poller.wentBack);
-        await().until(() -> node.watches().figures().waiters() == pollers.size());
+        await().until(() -> node.watches().metrics().waiters() == pollers.size());
         pollers.forEach(poller -> poller.stopped = true);
     }
 
@@ -156,8 +155,8 @@ class WatchConcurrencyTest {
             read("hot", index).whenDone(outcome -> {
                 if (outcome
                         instanceof
-                        Outcome.Success<RpcResponse<IndexedDirEntries>>(RpcResponse<IndexedDirEntries> answer)) {
-                    answer.encodings().get("json", () -> {
+                        Outcome.Success<RpcResponse<IndexedDirEntries>>(RpcResponse<IndexedDirEntries> response)) {
+                    response.encodings().get("json", () -> {
                         encodings.incrementAndGet();
                         return new byte[100];
                     });
@@ -165,13 +164,13 @@ class WatchConcurrencyTest {
                 }
             });
         }
-        assertThat(node.watches().figures().waiters()).isEqualTo(count);
-        long evaluations = node.watches().figures().evaluations();
+        assertThat(node.watches().metrics().waiters()).isEqualTo(count);
+        long evaluations = node.watches().metrics().evaluations();
         put("hot", "2");
         woken.await();
         assertThat(encodings).hasValue(1);
-        assertThat(node.watches().figures().evaluations() - evaluations).isLessThanOrEqualTo(2);
-        assertThat(node.watches().figures().waiters()).isZero();
+        assertThat(node.watches().metrics().evaluations() - evaluations).isLessThanOrEqualTo(2);
+        assertThat(node.watches().metrics().waiters()).isZero();
     }
 
     @ParameterizedTest
@@ -200,7 +199,7 @@ class WatchConcurrencyTest {
         }
         writer.join();
         replies.forEach(Reply::cancel);
-        assertThat(node.watches().figures().waiters()).as("seed %d", seed).isZero();
+        assertThat(node.watches().metrics().waiters()).as("seed %d", seed).isZero();
         assertThat(completed.get()).isPositive();
     }
 
@@ -260,9 +259,9 @@ class WatchConcurrencyTest {
         }
         Runtime.getRuntime().gc();
         reporter.publishEntry("bytes of heap for a parked waiter", Long.toString((used() - before) / count));
-        assertThat(node.watches().figures().waiters()).isEqualTo(count);
+        assertThat(node.watches().metrics().waiters()).isEqualTo(count);
         replies.forEach(Reply::cancel);
-        assertThat(node.watches().figures().waiters()).isZero();
+        assertThat(node.watches().metrics().waiters()).isZero();
     }
 
     private static long used() {

@@ -77,7 +77,7 @@ public final class AclTables {
             method -> method.raftIndex().modifyIndex());
 
     /** The tables that token permissions depend on. */
-    public static final Set<Table<?>> RIGHTS = Set.of(TOKENS, POLICIES, ROLES);
+    public static final Set<Table<?>> PERMISSION_TABLES = Set.of(TOKENS, POLICIES, ROLES);
 
     public static final List<Table<?>> ALL = List.of(TOKENS, POLICIES, ROLES, BINDING_RULES, AUTH_METHODS);
 

@@ -2,9 +2,9 @@ package dev.praetor.state.catalog;
 
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeService;
-import dev.praetor.model.request.RegisterRequest;
-import dev.praetor.model.request.TxnRequest;
+import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.txn.TxnOp;
+import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.StateReader;
 import java.util.ArrayList;

@@ -217,14 +217,14 @@ final class ChainCheck {
         if (resolver == null || defaults == null || defaults.externalSni().isEmpty()) {
             return;
         }
-        String fault = resolver.redirect() != null
+        String error = resolver.redirect() != null
                 ? "redirects"
                 : !subsets.isEmpty()
                         ? "subsets"
                         : resolver.failover() != null && !resolver.failover().isEmpty() ? "failover" : "";
-        if (!fault.isEmpty()) {
+        if (!error.isEmpty()) {
             throw new CommandRejectedException(
-                    "service " + name + " has an external SNI set; cannot define " + fault + " for external services");
+                    "service " + name + " has an external SNI set; cannot define " + error + " for external services");
         }
     }
 

@@ -89,12 +89,12 @@ final class EntryChecks {
     }
 
     private static void requireProviders(Entries entries, ServiceIntentionsConfigEntry intentions) {
-        List<String> faults = intentions.providers().stream()
+        List<String> errors = intentions.providers().stream()
                 .filter(name -> entries.get(JWTProviderConfigEntry.class, JWTProviderConfigEntry.KIND, name) == null)
                 .map(name -> "Referenced JWT Provider does not exist. Provider Name: " + name)
                 .toList();
-        if (!faults.isEmpty()) {
-            throw new CommandRejectedException(GoErrors.together(faults));
+        if (!errors.isEmpty()) {
+            throw new CommandRejectedException(GoErrors.together(errors));
         }
     }
 }

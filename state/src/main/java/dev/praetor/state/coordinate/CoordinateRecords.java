@@ -4,7 +4,7 @@ import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.catalog.CoordinateCodec;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.state.schema.RecordFormat;
-import dev.praetor.state.snapshot.RecordType;
+import dev.praetor.state.snapshot.format.RecordType;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.tree.Cursor;
 import java.util.List;

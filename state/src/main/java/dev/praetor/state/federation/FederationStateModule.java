@@ -6,7 +6,7 @@ import dev.praetor.model.federation.FederationStateRequestCodec;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.schema.StateModule;
 import dev.praetor.state.schema.TableDescriptor;
-import dev.praetor.state.snapshot.RecordType;
+import dev.praetor.state.snapshot.format.RecordType;
 import java.util.List;
 
 /** The federation state table and command. */

@@ -1,7 +1,7 @@
 package dev.praetor.state.kv;
 
 import dev.praetor.model.kv.DirEntry;
-import dev.praetor.model.request.KVSRequest;
+import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.state.command.CommandHandler;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;

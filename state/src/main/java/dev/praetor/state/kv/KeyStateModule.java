@@ -1,12 +1,12 @@
 package dev.praetor.state.kv;
 
 import dev.praetor.model.feature.Feature;
-import dev.praetor.model.request.KVSRequest;
-import dev.praetor.model.request.KVSRequestCodec;
+import dev.praetor.model.kv.KVSRequest;
+import dev.praetor.model.kv.KVSRequestCodec;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.schema.StateModule;
 import dev.praetor.state.schema.TableDescriptor;
-import dev.praetor.state.snapshot.RecordType;
+import dev.praetor.state.snapshot.format.RecordType;
 import java.util.List;
 
 /** The tables and commands of the KV store. */

@@ -5,7 +5,7 @@ import dev.praetor.model.kv.DirEntryCodec;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.state.schema.RecordFormat;
-import dev.praetor.state.snapshot.RecordType;
+import dev.praetor.state.snapshot.format.RecordType;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.tree.Cursor;
 

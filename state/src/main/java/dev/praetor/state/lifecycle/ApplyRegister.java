@@ -5,8 +5,8 @@ import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.request.RaftIndex;
-import dev.praetor.model.request.RegisterRequest;
 import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
@@ -48,8 +48,8 @@ public final class ApplyRegister implements CommandHandler<RegisterRequest> {
     private static void within(String prefix, Runnable write) {
         try {
             write.run();
-        } catch (CommandRejectedException refusal) {
-            throw new CommandRejectedException(prefix + refusal.text());
+        } catch (CommandRejectedException rejection) {
+            throw new CommandRejectedException(prefix + rejection.text());
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.praetor.state.lifecycle;
 
-import dev.praetor.model.request.SessionRequest;
+import dev.praetor.model.session.SessionRequest;
 import dev.praetor.state.command.CommandHandler;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.Transaction;

@@ -1,8 +1,8 @@
 package dev.praetor.state.lifecycle;
 
+import dev.praetor.model.catalog.RegisterRequestCodec;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.DeregisterRequestCodec;
-import dev.praetor.model.request.RegisterRequestCodec;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.schema.StateModule;

@@ -81,9 +81,9 @@ public final class CheckStore {
      * Updates the node's session checks that watch this session's name: passing when it is created, critical when it
      * ends. As in Consul, their modify index does not change.
      */
-    public void followSession(Session session, boolean began) {
-        String status = began ? "passing" : CRITICAL;
-        String output = "Session '" + session.id() + "' " + (began ? "in force" : "is invalid");
+    public void followSession(Session session, boolean started) {
+        String status = started ? "passing" : CRITICAL;
+        String output = "Session '" + session.id() + "' " + (started ? "in force" : "is invalid");
         for (HealthCheck check : CatalogReads.checks(transaction, session.node())) {
             if (!check.type().equals("session")
                     || !check.definition().sessionName().equals(session.name())) {
@@ -92,7 +92,7 @@ public final class CheckStore {
             transaction.put(
                     CatalogTables.CHECKS,
                     HealthCheckBuilder.from(check).status(status).output(output).build());
-            if (!began) {
+            if (!started) {
                 new SessionStore(transaction).destroyOfCheck(check.node(), check.checkId());
             }
         }

@@ -68,14 +68,14 @@ public final class NodeStore {
         return byId;
     }
 
-    private void requireUnhealthy(Node holder, Node wanted, String address) {
+    private void requireUnhealthy(Node holder, Node expected, String address) {
         HealthCheck gossip = CatalogReads.check(transaction, holder.node(), "serfHealth");
         if (gossip == null || gossip.status().equals("critical")) {
             return;
         }
         throw new CommandRejectedException(
-                "Error while renaming Node ID: \"" + wanted.id() + "\"" + address + ": Node name "
-                        + wanted.node() + " is reserved by node " + holder.id() + " with name " + holder.node() + " ("
+                "Error while renaming Node ID: \"" + expected.id() + "\"" + address + ": Node name "
+                        + expected.node() + " is reserved by node " + holder.id() + " with name " + holder.node() + " ("
                         + holder.address() + ")");
     }
 

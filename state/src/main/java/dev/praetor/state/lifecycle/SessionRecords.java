@@ -6,7 +6,7 @@ import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.state.schema.RecordFormat;
 import dev.praetor.state.schema.RowRecords;
 import dev.praetor.state.session.SessionTables;
-import dev.praetor.state.snapshot.RecordType;
+import dev.praetor.state.snapshot.format.RecordType;
 import dev.praetor.state.table.StateReader;
 
 /** One record per session. Loading a session also rebuilds its links to checks. */

@@ -1,8 +1,8 @@
 package dev.praetor.state.lifecycle;
 
 import dev.praetor.model.feature.Feature;
-import dev.praetor.model.request.SessionRequest;
-import dev.praetor.model.request.SessionRequestCodec;
+import dev.praetor.model.session.SessionRequest;
+import dev.praetor.model.session.SessionRequestCodec;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.schema.StateModule;
 import dev.praetor.state.schema.TableDescriptor;

@@ -5,7 +5,7 @@ import dev.praetor.model.operator.AutopilotSetConfigRequestCodec;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.schema.StateModule;
 import dev.praetor.state.schema.TableDescriptor;
-import dev.praetor.state.snapshot.RecordType;
+import dev.praetor.state.snapshot.format.RecordType;
 import java.util.List;
 
 /** The autopilot configuration table and command. */

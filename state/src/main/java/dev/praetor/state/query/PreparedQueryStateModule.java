@@ -6,7 +6,7 @@ import dev.praetor.model.query.PreparedQueryRequestCodec;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.schema.StateModule;
 import dev.praetor.state.schema.TableDescriptor;
-import dev.praetor.state.snapshot.RecordType;
+import dev.praetor.state.snapshot.format.RecordType;
 import java.util.List;
 
 /** The prepared query table and command. */

@@ -4,7 +4,7 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.state.snapshot.RecordType;
+import dev.praetor.state.snapshot.format.RecordType;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Transaction;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package dev.praetor.state.schema;
 
 import dev.praetor.model.wire.MsgpackReader;
-import dev.praetor.state.snapshot.RecordType;
+import dev.praetor.state.snapshot.format.RecordType;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
 import dev.praetor.state.tree.Cursor;

@@ -3,7 +3,7 @@ package dev.praetor.state.schema;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.CommandType;
-import dev.praetor.state.snapshot.RecordType;
+import dev.praetor.state.snapshot.format.RecordType;
 import dev.praetor.state.table.Table;
 import dev.praetor.state.table.TableVersion;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package dev.praetor.state.schema;
 
-import dev.praetor.state.snapshot.RecordType;
+import dev.praetor.state.snapshot.format.RecordType;
 import dev.praetor.state.table.Table;
 import org.jspecify.annotations.Nullable;
 

@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Nodes, by name, address and ID. */
-record NodeRows(StateSnapshot state, SearchTerms terms, Authorizer rights) implements Rows<Node> {
+record NodeRows(StateSnapshot state, SearchTerms terms, Authorizer permissions) implements Rows<Node> {
 
     @Override
     public OrderedTree<Node> tree() {
@@ -21,7 +21,7 @@ record NodeRows(StateSnapshot state, SearchTerms terms, Authorizer rights) imple
 
     @Override
     public byte @Nullable [] visibleFrom(byte[] key, Node node) {
-        return rights.allows(Resource.NODE, Access.READ, node.node()) ? key : Rows.next(key);
+        return permissions.allows(Resource.NODE, Access.READ, node.node()) ? key : Rows.next(key);
     }
 
     @Override

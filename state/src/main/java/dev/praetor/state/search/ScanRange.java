@@ -52,12 +52,13 @@ record ScanRange(
     }
 
     private static ScanRange read(MsgpackReader in) {
-        ScanPosition from = readPlace(in);
-        ScanPosition to = in.bool() ? readPlace(in) : null;
-        return new ScanRange(from, to, in.bool() ? new Ranked(MatchQuality.valueOf(in.string()), readPlace(in)) : null);
+        ScanPosition from = readPosition(in);
+        ScanPosition to = in.bool() ? readPosition(in) : null;
+        return new ScanRange(
+                from, to, in.bool() ? new Ranked(MatchQuality.valueOf(in.string()), readPosition(in)) : null);
     }
 
-    private static ScanPosition readPlace(MsgpackReader in) {
+    private static ScanPosition readPosition(MsgpackReader in) {
         return new ScanPosition(SearchCategory.valueOf(in.string()), in.rawString());
     }
 

@@ -45,7 +45,7 @@ public final class Search {
      *
      * @param hidden whether the caller's permissions exclude any name of the searched kinds, existing or not
      */
-    public record Result(SearchAnswer answer, boolean hidden) {}
+    public record Result(SearchAnswer response, boolean hidden) {}
 
     private Search(StateSnapshot state, SearchQuery query, Authorizer authorizer, Access keyAccess, Bounds bounds) {
         this.state = state;

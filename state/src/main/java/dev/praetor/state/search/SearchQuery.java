@@ -27,10 +27,10 @@ public record SearchQuery(String text, Set<SearchCategory> kinds, int limit, Sca
      */
     public static SearchQuery of(String text, List<String> in, int limit, String after) {
         if (text.isEmpty()) {
-            throw new IllegalArgumentException("Missing text to search for");
+            throw new IllegalArgumentException("Missing search text");
         }
         if (text.length() > MAX_TEXT_LENGTH) {
-            throw new IllegalArgumentException("Text to search for is longer than " + MAX_TEXT_LENGTH + " characters");
+            throw new IllegalArgumentException("Search text is longer than " + MAX_TEXT_LENGTH + " characters");
         }
         if (limit < 1 || limit > MAX_LIMIT) {
             throw new IllegalArgumentException("Invalid limit " + limit + ": must be from 1 to " + MAX_LIMIT);

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  * Searches services by name and tag. As in the catalog's list, a service and its tags are visible only through
  * instances on visible nodes.
  */
-record ServiceRows(StateSnapshot state, SearchTerms terms, Authorizer rights, boolean allNodes)
+record ServiceRows(StateSnapshot state, SearchTerms terms, Authorizer permissions, boolean allNodes)
         implements Rows<ServiceSummary> {
 
-    ServiceRows(StateSnapshot state, SearchTerms terms, Authorizer rights) {
-        this(state, terms, rights, rights.allowsAll(Resource.NODE, Access.READ));
+    ServiceRows(StateSnapshot state, SearchTerms terms, Authorizer permissions) {
+        this(state, terms, permissions, permissions.allowsAll(Resource.NODE, Access.READ));
     }
 
     @Override
@@ -35,7 +35,7 @@ record ServiceRows(StateSnapshot state, SearchTerms terms, Authorizer rights, bo
 
     @Override
     public byte @Nullable [] visibleFrom(byte[] key, ServiceSummary service) {
-        return rights.allows(Resource.SERVICE, Access.READ, service.name()) && hasVisibleInstance(service)
+        return permissions.allows(Resource.SERVICE, Access.READ, service.name()) && hasVisibleInstance(service)
                 ? key
                 : Rows.next(key);
     }
@@ -88,7 +88,7 @@ record ServiceRows(StateSnapshot state, SearchTerms terms, Authorizer rights, bo
         boolean next() {
             while (all.next()) {
                 if (here().service().service().equals(name)
-                        && rights.allows(Resource.NODE, Access.READ, here().node())) {
+                        && permissions.allows(Resource.NODE, Access.READ, here().node())) {
                     return true;
                 }
             }

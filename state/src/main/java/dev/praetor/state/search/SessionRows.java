@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Sessions, by ID and name. */
-record SessionRows(StateSnapshot state, SearchTerms terms, Authorizer rights) implements Rows<Session> {
+record SessionRows(StateSnapshot state, SearchTerms terms, Authorizer permissions) implements Rows<Session> {
 
     @Override
     public OrderedTree<Session> tree() {
@@ -21,7 +21,7 @@ record SessionRows(StateSnapshot state, SearchTerms terms, Authorizer rights) im
 
     @Override
     public byte @Nullable [] visibleFrom(byte[] key, Session session) {
-        return rights.allows(Resource.SESSION, Access.READ, session.node()) ? key : Rows.next(key);
+        return permissions.allows(Resource.SESSION, Access.READ, session.node()) ? key : Rows.next(key);
     }
 
     @Override

@@ -15,12 +15,12 @@ import java.util.zip.CRC32C;
 final class Frames {
 
     /** The maximum content size in bytes, far above the largest row. */
-    static final int LONGEST = 64 << 20;
+    static final int MAX_LENGTH = 64 << 20;
 
     private Frames() {}
 
     static void write(byte[] content, OutputStream out) throws IOException {
-        if (content.length > LONGEST) {
+        if (content.length > MAX_LENGTH) {
             throw new IOException("a row of " + content.length + " bytes does not fit into a snapshot");
         }
         DataOutputStream data = new DataOutputStream(out);
@@ -45,7 +45,7 @@ final class Frames {
         } catch (EOFException end) {
             throw new IOException("snapshot is truncated", end);
         }
-        if (length < 0 || length > LONGEST) {
+        if (length < 0 || length > MAX_LENGTH) {
             throw new IOException(
                     "snapshot is damaged: invalid frame length of " + Integer.toUnsignedString(length) + " bytes");
         }

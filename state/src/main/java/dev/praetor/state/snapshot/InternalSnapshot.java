@@ -4,6 +4,7 @@ import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.model.wire.Unsigned;
+import dev.praetor.state.Staging;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.schema.Schema;

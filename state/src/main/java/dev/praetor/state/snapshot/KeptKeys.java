@@ -3,6 +3,7 @@ package dev.praetor.state.snapshot;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.wire.MsgpackFields;
 import dev.praetor.model.wire.MsgpackReader;
+import dev.praetor.state.snapshot.format.RecordType;
 import dev.praetor.state.table.KeyBuilder;
 import java.util.List;
 

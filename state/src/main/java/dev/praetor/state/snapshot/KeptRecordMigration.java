@@ -8,6 +8,7 @@ import dev.praetor.state.kept.KeptTables;
 import dev.praetor.state.schema.RecordFormat;
 import dev.praetor.state.schema.Schema;
 import dev.praetor.state.schema.TableDescriptor;
+import dev.praetor.state.snapshot.format.StateException;
 import dev.praetor.state.table.TableVersion;
 import dev.praetor.state.table.Transaction;
 import java.util.List;

@@ -9,6 +9,8 @@ import dev.praetor.state.kept.KeptRecord;
 import dev.praetor.state.kept.KeptTables;
 import dev.praetor.state.schema.RecordFormat;
 import dev.praetor.state.schema.TableDescriptor;
+import dev.praetor.state.snapshot.format.RecordType;
+import dev.praetor.state.snapshot.format.StateException;
 import dev.praetor.state.table.Transaction;
 import java.util.EnumMap;
 import java.util.List;
@@ -21,7 +23,7 @@ import java.util.Map;
 final class RecordReader implements RecordFormat.Target {
 
     /** No real log gets this far. A higher index indicates corruption and would leave no room for later ones. */
-    static final @Unsigned long HIGHEST_INDEX = 1L << 62;
+    static final @Unsigned long MAX_INDEX = 1L << 62;
 
     private static final MsgpackFields HEADER = new MsgpackFields(List.of("LastIndex"), List.of(0));
 
@@ -119,7 +121,7 @@ final class RecordReader implements RecordFormat.Target {
     }
 
     private void requireIndexInRange() throws StateException {
-        if (Long.compareUnsigned(index, HIGHEST_INDEX) > 0) {
+        if (Long.compareUnsigned(index, MAX_INDEX) > 0) {
             throw new StateException("index " + Long.toUnsignedString(index) + " is out of range");
         }
     }

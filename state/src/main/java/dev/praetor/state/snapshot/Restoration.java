@@ -5,10 +5,12 @@ import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.Unsigned;
+import dev.praetor.state.Staging;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.schema.Schema;
+import dev.praetor.state.snapshot.format.StateException;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
 import dev.praetor.state.table.Transaction;
@@ -84,7 +86,7 @@ public final class Restoration {
         next++;
         Bytes data = joined(part, bytes(request));
         if (request.op().equals(RestoreRequest.PART)) {
-            if (data.length() > StateStream.LONGEST_RECORD) {
+            if (data.length() > StateStream.MAX_RECORD_LENGTH) {
                 throw new CommandRejectedException("restore failed: a record is too long");
             }
             part = data;

@@ -2,6 +2,7 @@ package dev.praetor.state.snapshot;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.request.RestoreRequest;
+import dev.praetor.state.snapshot.format.StateException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,6 +5,7 @@ import dev.praetor.state.kept.KeptRecord;
 import dev.praetor.state.kept.KeptTables;
 import dev.praetor.state.schema.IndexRows;
 import dev.praetor.state.schema.TableDescriptor;
+import dev.praetor.state.snapshot.format.RecordType;
 import dev.praetor.state.table.Table;
 import dev.praetor.state.table.Transaction;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@ package dev.praetor.state.snapshot;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.schema.Schema;
+import dev.praetor.state.snapshot.format.StateException;
 import dev.praetor.state.table.Transaction;
 import java.io.IOException;
 import java.io.InputStream;

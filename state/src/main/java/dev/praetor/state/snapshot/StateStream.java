@@ -3,6 +3,8 @@ package dev.praetor.state.snapshot;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackFields;
 import dev.praetor.model.wire.MsgpackReader;
+import dev.praetor.state.snapshot.format.RecordType;
+import dev.praetor.state.snapshot.format.StateException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class StateStream {
 
     /** The maximum record size in bytes. */
-    public static final int LONGEST_RECORD = 32 << 20;
+    public static final int MAX_RECORD_LENGTH = 32 << 20;
 
     private static final MsgpackFields NO_FIELDS = new MsgpackFields(List.of(), List.of());
     private static final int CHUNK = 64 << 10;
@@ -171,8 +173,8 @@ public final class StateStream {
     }
 
     private void bytes(long count) throws IOException {
-        if (count > LONGEST_RECORD - length) {
-            throw new StateException("a record is longer than " + LONGEST_RECORD + " bytes");
+        if (count > MAX_RECORD_LENGTH - length) {
+            throw new StateException("a record is longer than " + MAX_RECORD_LENGTH + " bytes");
         }
         for (int left = (int) count; left > 0; ) {
             if (!fill()) {
@@ -189,8 +191,8 @@ public final class StateStream {
 
     /** Grows the buffer with the bytes actually read, not with a declared length. */
     private void reserve(int more) throws StateException {
-        if (length + more > LONGEST_RECORD) {
-            throw new StateException("a record is longer than " + LONGEST_RECORD + " bytes");
+        if (length + more > MAX_RECORD_LENGTH) {
+            throw new StateException("a record is longer than " + MAX_RECORD_LENGTH + " bytes");
         }
         if (length + more > record.length) {
             record = Arrays.copyOf(record, Math.max(length + more, record.length * 2));

@@ -9,6 +9,7 @@ import dev.praetor.state.kept.KeptTables;
 import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.schema.RecordFormat;
 import dev.praetor.state.schema.Schema;
+import dev.praetor.state.snapshot.format.RecordType;
 import dev.praetor.state.tree.Cursor;
 import java.io.IOException;
 import java.io.OutputStream;

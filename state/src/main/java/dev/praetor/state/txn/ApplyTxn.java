@@ -1,6 +1,6 @@
 package dev.praetor.state.txn;
 
-import dev.praetor.model.request.TxnRequest;
+import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.command.CommandHandler;

@@ -46,7 +46,7 @@ public final class DryRun {
         }
         try {
             new WriteOperations(copy()).run(write, new TxnResults());
-        } catch (CommandRejectedException refusal) {
+        } catch (CommandRejectedException rejection) {
             // The state machine reports it, together with the errors of the other operations.
         }
     }

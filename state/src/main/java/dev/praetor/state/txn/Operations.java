@@ -20,8 +20,8 @@ final class Operations {
         for (TxnOp operation : operations == null ? List.<TxnOp>of() : operations) {
             try {
                 runner.run(operation, results);
-            } catch (CommandRejectedException refusal) {
-                errors.add(new TxnError(position, refusal.text()));
+            } catch (CommandRejectedException rejection) {
+                errors.add(new TxnError(position, rejection.text()));
             }
             position++;
         }

@@ -17,7 +17,7 @@ public final class ReadTransaction {
         ReadOperations reads = new ReadOperations(state);
         return Operations.run(operations, (operation, results) -> {
             if (!reads.run(operation, results)) {
-                throw new CommandRejectedException("not a read: " + operation);
+                throw new CommandRejectedException("not a read operation: " + operation);
             }
         });
     }

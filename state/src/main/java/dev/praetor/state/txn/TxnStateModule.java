@@ -1,7 +1,7 @@
 package dev.praetor.state.txn;
 
 import dev.praetor.model.feature.Feature;
-import dev.praetor.model.request.TxnRequestCodec;
+import dev.praetor.model.txn.TxnRequestCodec;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.schema.StateModule;
 import java.util.List;

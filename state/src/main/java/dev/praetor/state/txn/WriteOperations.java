@@ -215,8 +215,8 @@ final class WriteOperations implements Operation {
      * Requires the modify index to match. Index 0 requires that the object does not exist, and is valid only if it may
      * be created.
      */
-    private static void requireFresh(@Nullable RaftIndex present, RaftIndex asked, boolean mayCreate, String what) {
-        long expected = asked.modifyIndex();
+    private static void requireFresh(@Nullable RaftIndex present, RaftIndex requested, boolean mayCreate, String what) {
+        long expected = requested.modifyIndex();
         boolean fresh =
                 present == null ? mayCreate && expected == 0 : expected != 0 && present.modifyIndex() == expected;
         require(fresh, "failed to " + what + ", index is stale");

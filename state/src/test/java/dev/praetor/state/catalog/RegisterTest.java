@@ -26,7 +26,7 @@ class RegisterTest {
     private final Machine machine = new Machine();
 
     private Node node(String name) {
-        NodeServices found = machine.ask(new GetNodeServices(name));
+        NodeServices found = machine.call(new GetNodeServices(name));
         if (found == null || found.node() == null) {
             throw new AssertionError("no node " + name);
         }
@@ -39,7 +39,7 @@ class RegisterTest {
     }
 
     private List<String> nodes() {
-        return machine.ask(new ListNodes()).stream().map(Node::node).toList();
+        return machine.call(new ListNodes()).stream().map(Node::node).toList();
     }
 
     @Test
@@ -56,13 +56,13 @@ class RegisterTest {
     @Test
     void localityChangeAloneIsIgnored() {
         Locality here = new Locality("eu", "a");
-        Locality there = new Locality("us", "a");
+        Locality present = new Locality("us", "a");
         machine.register(Machine.node("n")
                 .locality(here)
                 .service(Machine.service("w", "w").locality(here).build())
                 .build());
         machine.register(Machine.node("n")
-                .locality(there)
+                .locality(present)
                 .service(Machine.service("w", "w").build())
                 .build());
         assertThat(machine.changes().isEmpty()).isTrue();
@@ -92,8 +92,8 @@ class RegisterTest {
         assertThat(register("f3", A)).isEmpty();
         assertThat(nodes()).containsExactly("f3");
         assertThat(node("f3").raftIndex()).isEqualTo(new RaftIndex(1, 3));
-        assertThat(machine.ask(new ListNodeChecks("f2"))).isEmpty();
-        assertThat(machine.ask(new ListServices())).isEmpty();
+        assertThat(machine.call(new ListNodeChecks("f2"))).isEmpty();
+        assertThat(machine.call(new ListServices())).isEmpty();
     }
 
     @Test
@@ -110,7 +110,7 @@ class RegisterTest {
         register("f3", C, Machine.check("serfHealth", "critical").build());
         assertThat(register("f3", A)).isEmpty();
         assertThat(nodes()).containsExactly("f3");
-        assertThat(machine.ask(new ListNodeChecks("f3"))).hasSize(1);
+        assertThat(machine.call(new ListNodeChecks("f3"))).hasSize(1);
     }
 
     @Test
@@ -161,18 +161,18 @@ class RegisterTest {
                 "n",
                 Machine.service("s1", "old").tags(List.of("t")).build(),
                 Machine.check("c", "").serviceId("s1").serviceName("lie").build());
-        HealthCheck check = machine.ask(new ListServiceChecks("OLD")).getFirst();
+        HealthCheck check = machine.call(new ListServiceChecks("OLD")).getFirst();
         assertThat(check.serviceName()).isEqualTo("old");
         assertThat(check.serviceTags()).containsExactly("t");
         assertThat(check.status()).isEqualTo("critical");
         machine.register("n", Machine.service("s1", "new").build());
-        assertThat(machine.ask(new ListServiceChecks("old"))).containsExactly(check);
-        assertThat(machine.ask(new ListServiceChecks("new"))).isEmpty();
-        assertThat(machine.ask(new ListCheckServiceNodes("new", false))
+        assertThat(machine.call(new ListServiceChecks("old"))).containsExactly(check);
+        assertThat(machine.call(new ListServiceChecks("new"))).isEmpty();
+        assertThat(machine.call(new ListCheckServiceNodes("new", false))
                         .getFirst()
                         .checks())
                 .containsExactly(check);
-        assertThat(machine.ask(new ListServices())).isEqualTo(Map.of("new", List.of()));
+        assertThat(machine.call(new ListServices())).isEqualTo(Map.of("new", List.of()));
     }
 
     @Test
@@ -183,7 +183,7 @@ class RegisterTest {
         machine.register(
                 "n", Machine.service("c", "c").weights(new Weights(2, 0)).build());
         Map<String, NodeService> services =
-                machine.ask(new GetNodeServices("n")).services();
+                machine.call(new GetNodeServices("n")).services();
         assertThat(services.get("a").weights()).isEqualTo(new Weights(1, 1));
         assertThat(services.get("b").weights()).isEqualTo(new Weights(1, 1));
         assertThat(services.get("c").weights()).isEqualTo(new Weights(2, 0));
@@ -203,7 +203,7 @@ class RegisterTest {
             }
         }
         assertThat(nodes()).containsExactly("NA", "na2", "nb");
-        List<CheckServiceNode> instances = machine.ask(new ListCheckServiceNodes("ORD", false));
+        List<CheckServiceNode> instances = machine.call(new ListCheckServiceNodes("ORD", false));
         assertThat(instances)
                 .extracting(instance ->
                         instance.node().node() + "/" + instance.service().id())
@@ -211,36 +211,40 @@ class RegisterTest {
         assertThat(instances.get(1).checks())
                 .extracting(HealthCheck::checkId)
                 .containsExactly("Na", "nb", "aaB", "zzB");
-        assertThat(machine.ask(new ListServiceInstances("ord", false)))
+        assertThat(machine.call(new ListServiceInstances("ord", false)))
                 .extracting(ServiceNode::serviceId)
                 .containsExactly("a", "B", "z", "a", "B", "z", "a", "B", "z");
-        assertThat(machine.ask(new ListNodeChecks("NB")))
+        assertThat(machine.call(new ListNodeChecks("NB")))
                 .extracting(HealthCheck::checkId)
                 .containsExactly("aaa", "aaB", "aaz", "Na", "nb", "zza", "zzB", "zzz");
         machine.deregister("NB", "Z", "");
-        assertThat(machine.ask(new GetNodeServices("nb")).services()).containsOnlyKeys("a", "B");
+        assertThat(machine.call(new GetNodeServices("nb")).services()).containsOnlyKeys("a", "B");
     }
 
     @Test
     void statusQueryIgnoresCase() {
         machine.register("n", Machine.check("w", "Weird").build());
-        assertThat(machine.ask(new ListChecksInState("wEIRD"))).hasSize(1);
-        assertThat(machine.ask(new ListChecksInState("any"))).hasSize(1);
-        assertThat(machine.ask(new ListChecksInState("passing"))).isEmpty();
+        assertThat(machine.call(new ListChecksInState("wEIRD"))).hasSize(1);
+        assertThat(machine.call(new ListChecksInState("any"))).hasSize(1);
+        assertThat(machine.call(new ListChecksInState("passing"))).isEmpty();
     }
 
     @Test
     void findsNodeByIdPrefix() {
         String id = "dddddddd-0000-0000-0000-000000000001";
         register("f7", id);
-        for (String asked : List.of(id, "dddddddd", "DDDDDDDD", "dd", "dddddddd-", "ddddddddd", "dddddddd0000")) {
-            assertThat(machine.ask(new GetNodeServices(asked))).as(asked).isNotNull();
+        for (String requested : List.of(id, "dddddddd", "DDDDDDDD", "dd", "dddddddd-", "ddddddddd", "dddddddd0000")) {
+            assertThat(machine.call(new GetNodeServices(requested)))
+                    .as(requested)
+                    .isNotNull();
         }
-        for (String asked : List.of("d", "dddddddd-0", "de")) {
-            assertThat(machine.ask(new GetNodeServices(asked))).as(asked).isNull();
+        for (String requested : List.of("d", "dddddddd-0", "de")) {
+            assertThat(machine.call(new GetNodeServices(requested)))
+                    .as(requested)
+                    .isNull();
         }
         register("f8", "dd000000-0000-0000-0000-000000000001");
-        assertThat(machine.ask(new GetNodeServices("dd"))).isNull();
+        assertThat(machine.call(new GetNodeServices("dd"))).isNull();
     }
 
     @Test
@@ -254,10 +258,10 @@ class RegisterTest {
                                 .destinationServiceName("Web")
                                 .build())
                         .build());
-        assertThat(machine.ask(new ListServiceInstances("web", true)))
+        assertThat(machine.call(new ListServiceInstances("web", true)))
                 .extracting(ServiceNode::serviceId)
                 .containsExactly("proxy");
-        assertThat(machine.ask(new ListServiceInstances("web", false)))
+        assertThat(machine.call(new ListServiceInstances("web", false)))
                 .extracting(ServiceNode::serviceId)
                 .containsExactly("web");
     }
@@ -305,8 +309,8 @@ class RegisterTest {
         machine.register(
                 "m", Machine.service("1", "web").tags(List.of("c", "a")).build());
         machine.register("m", Machine.service("2", "Web").build());
-        assertThat(machine.ask(new ListServices())).isEqualTo(Map.of("web", List.of("a", "b", "c"), "Web", List.of()));
+        assertThat(machine.call(new ListServices())).isEqualTo(Map.of("web", List.of("a", "b", "c"), "Web", List.of()));
         machine.deregister("n", "1", "");
-        assertThat(machine.ask(new ListServices()).get("web")).containsExactly("a", "c");
+        assertThat(machine.call(new ListServices()).get("web")).containsExactly("a", "c");
     }
 }

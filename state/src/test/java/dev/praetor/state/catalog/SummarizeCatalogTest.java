@@ -13,7 +13,7 @@ class SummarizeCatalogTest {
     private final Machine machine = new Machine();
 
     private CatalogSummary summary() {
-        return machine.ask(new SummarizeCatalog());
+        return machine.call(new SummarizeCatalog());
     }
 
     @Test

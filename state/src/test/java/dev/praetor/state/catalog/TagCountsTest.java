@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.state.Machine;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;

@@ -11,7 +11,7 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.state.Machine;
 import dev.praetor.state.command.ApplyError;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -45,11 +45,11 @@ class ConfigEntryCommandTest {
         assertThat(apply(ConfigEntryRequest.UPSERT, web(0))).isEqualTo(true);
         long created = machine.index();
         assertThat(apply(ConfigEntryRequest.UPSERT, web(0))).isEqualTo(true);
-        ConfigEntry entry = machine.ask(new GetConfigEntry("service-defaults", "WEB"));
+        ConfigEntry entry = machine.call(new GetConfigEntry("service-defaults", "WEB"));
         assertThat(entry.raftIndex()).isEqualTo(new RaftIndex(created, machine.index()));
         assertThat(entry.hash()).isEqualTo(7);
-        assertThat(machine.ask(new ListConfigEntries("service-defaults"))).containsExactly(entry);
-        assertThat(machine.ask(new ListConfigEntries("mesh"))).isEmpty();
+        assertThat(machine.call(new ListConfigEntries("service-defaults"))).containsExactly(entry);
+        assertThat(machine.call(new ListConfigEntries("mesh"))).isEmpty();
     }
 
     @Test
@@ -120,6 +120,6 @@ class ConfigEntryCommandTest {
     }
 
     private Status status() {
-        return ((APIGatewayConfigEntry) machine.ask(new GetConfigEntry("api-gateway", "g"))).status();
+        return ((APIGatewayConfigEntry) machine.call(new GetConfigEntry("api-gateway", "g"))).status();
     }
 }

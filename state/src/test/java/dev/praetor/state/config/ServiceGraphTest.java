@@ -9,7 +9,7 @@ import dev.praetor.model.config.EntryReader;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.state.Machine;
 import dev.praetor.state.command.ApplyError;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.catalog.Coordinate;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.coordinate.CoordinateBatch;
 import dev.praetor.model.request.DeregisterRequestBuilder;
-import dev.praetor.model.request.RegisterRequestBuilder;
-import dev.praetor.state.StateMachine;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.machine.StateMachine;
+import dev.praetor.state.modules.MessageType;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;

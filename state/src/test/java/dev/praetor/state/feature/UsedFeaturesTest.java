@@ -9,7 +9,7 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.state.Machine;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.snapshot.RestoreSteps;
 import dev.praetor.state.snapshot.StateStreamWriter;
 import dev.praetor.state.system.SystemMetadata;

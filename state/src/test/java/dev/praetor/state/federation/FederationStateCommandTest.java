@@ -8,7 +8,7 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.state.Machine;
 import dev.praetor.state.command.ApplyError;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -31,10 +31,10 @@ class FederationStateCommandTest {
     void primaryWriteSetsTheIndexAndReplicaKeepsIt() {
         assertThat(apply("upsert", "dc1", 0)).isEqualTo(true);
         long created = machine.index();
-        assertThat(machine.ask(new GetFederationState("dc1")).primaryModifyIndex())
+        assertThat(machine.call(new GetFederationState("dc1")).primaryModifyIndex())
                 .isEqualTo(created);
         apply("upsert", "dc1", 77);
-        FederationState copy = machine.ask(new GetFederationState("dc1"));
+        FederationState copy = machine.call(new GetFederationState("dc1"));
         assertThat(copy.primaryModifyIndex()).isEqualTo(77);
         assertThat(copy.raftIndex()).isEqualTo(new RaftIndex(created, machine.index()));
     }
@@ -44,7 +44,7 @@ class FederationStateCommandTest {
         apply("upsert", "dc1", 0);
         apply("upsert", "dc2", 0);
         apply("delete", "dc1", 0);
-        assertThat(machine.ask(new ListFederationStates()))
+        assertThat(machine.call(new ListFederationStates()))
                 .extracting(FederationState::datacenter)
                 .containsExactly("dc2");
         assertThat(apply("upsert", "", 0)).isEqualTo(new ApplyError("missing datacenter on federation state"));

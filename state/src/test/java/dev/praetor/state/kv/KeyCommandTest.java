@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntry;
-import dev.praetor.model.request.KVSRequest;
+import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.state.Machine;
 import dev.praetor.state.command.ApplyError;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.Scope;
 import java.util.List;
@@ -46,7 +46,7 @@ class KeyCommandTest {
         machine.key("set", "k", "v");
         assertThat(machine.key("delete-cas", "k", "", "", 0)).isEqualTo(false);
         assertThat(machine.key("delete-cas", "k", "", "", 2)).isEqualTo(true);
-        assertThat(machine.ask(new GetKey(Bytes.of("k")))).isNull();
+        assertThat(machine.call(new GetKey(Bytes.of("k")))).isNull();
     }
 
     @Test
@@ -99,7 +99,7 @@ class KeyCommandTest {
         machine.key("set", "a", "v");
         machine.key("set", "b/c", "v");
         machine.key("delete-tree", "", "");
-        assertThat(machine.ask(new ListEntries(Bytes.EMPTY, Bytes.EMPTY))).isEmpty();
+        assertThat(machine.call(new ListEntries(Bytes.EMPTY, Bytes.EMPTY))).isEmpty();
         assertThat(machine.indexOf(new ListEntries(Bytes.EMPTY, Bytes.EMPTY))).isEqualTo(3);
     }
 
@@ -156,7 +156,7 @@ class KeyCommandTest {
     }
 
     private List<String> names(String prefix, String separator) {
-        return machine.ask(new ListKeyNames(Bytes.of(prefix), Bytes.of(separator), Bytes.of(prefix))).stream()
+        return machine.call(new ListKeyNames(Bytes.of(prefix), Bytes.of(separator), Bytes.of(prefix))).stream()
                 .map(Bytes::utf8)
                 .toList();
     }
@@ -173,11 +173,11 @@ class KeyCommandTest {
                             new DirEntry(0, key, 0, null, "", new RaftIndex(0, 0)),
                             new WriteRequest("")));
         }
-        assertThat(machine.ask(new ListKeyNames(Bytes.EMPTY, Bytes.EMPTY, Bytes.EMPTY)))
+        assertThat(machine.call(new ListKeyNames(Bytes.EMPTY, Bytes.EMPTY, Bytes.EMPTY)))
                 .containsExactly(Bytes.wrap(new byte[] {0}), Bytes.wrap(new byte[] {0, 1}), Bytes.of("a"), high);
-        assertThat(machine.ask(new ListKeyNames(high, Bytes.wrap(new byte[] {(byte) 0xff}), high)))
+        assertThat(machine.call(new ListKeyNames(high, Bytes.wrap(new byte[] {(byte) 0xff}), high)))
                 .containsExactly(high);
-        assertThat(machine.ask(new ListKeyNames(Bytes.EMPTY, Bytes.wrap(new byte[] {(byte) 0xff}), Bytes.EMPTY)))
+        assertThat(machine.call(new ListKeyNames(Bytes.EMPTY, Bytes.wrap(new byte[] {(byte) 0xff}), Bytes.EMPTY)))
                 .containsExactly(
                         Bytes.wrap(new byte[] {0}),
                         Bytes.wrap(new byte[] {0, 1}),

@@ -11,7 +11,7 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.state.Machine;
 import dev.praetor.state.command.ApplyError;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import org.junit.jupiter.api.Test;
 
 /** Covers semantics.md section 9, with the messages of http-api.md row 96. */
@@ -50,12 +50,12 @@ class PreparedQueryCommandTest {
         assertThat(apply(PreparedQueryRequest.CREATE, query("a", "n"))).isEmpty();
         long created = machine.index();
         assertThat(set(query("A", "m"))).isEmpty();
-        assertThat(machine.ask(new ListPreparedQueries())).hasSize(1);
-        PreparedQuery query = machine.ask(new GetPreparedQuery("a"));
+        assertThat(machine.call(new ListPreparedQueries())).hasSize(1);
+        PreparedQuery query = machine.call(new GetPreparedQuery("a"));
         assertThat(query.name()).isEqualTo("m");
         assertThat(query.raftIndex()).isEqualTo(new RaftIndex(created, machine.index()));
         assertThat(apply(PreparedQueryRequest.DELETE, query("a", ""))).isEmpty();
-        assertThat(machine.ask(new ListPreparedQueries())).isEmpty();
+        assertThat(machine.call(new ListPreparedQueries())).isEmpty();
     }
 
     @Test
@@ -74,7 +74,7 @@ class PreparedQueryCommandTest {
     void rejectsMalformedTemplates() {
         assertThat(set(query("a", "n").template(new QueryTemplateOptions("nope", "", false))))
                 .isEqualTo("failed compiling template: Bad Template.Type 'nope'");
-        assertThat(machine.ask(new ListPreparedQueries())).isEmpty();
+        assertThat(machine.call(new ListPreparedQueries())).isEmpty();
     }
 
     @Test
@@ -99,7 +99,7 @@ class PreparedQueryCommandTest {
         assertThat(set(query("a", "n").session("s"))).isEmpty();
         assertThat(set(query("b", "m"))).isEmpty();
         machine.destroy("s");
-        assertThat(machine.ask(new ListPreparedQueries()))
+        assertThat(machine.call(new ListPreparedQueries()))
                 .extracting(PreparedQuery::id)
                 .containsExactly("b");
         assertThat(set(query("c", "n"))).isEmpty();

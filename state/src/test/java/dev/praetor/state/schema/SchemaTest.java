@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.model.feature.Feature;
-import dev.praetor.model.request.KVSRequestCodec;
+import dev.praetor.model.kv.KVSRequestCodec;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.modules.StateModules;
-import dev.praetor.state.snapshot.RecordType;
+import dev.praetor.state.snapshot.format.RecordType;
 import dev.praetor.state.table.Table;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A brute-force reference model for {@link Search}. A match is identified by its kind, name and ID, if any. */
-record NaiveSearch(StateSnapshot state, String text, Authorizer rights) {
+record NaiveSearch(StateSnapshot state, String text, Authorizer permissions) {
 
     /** Returns the matches by quality, then by kind and position. */
     List<String> matches() {
@@ -39,31 +39,31 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer rights) {
 
     private record Match(MatchQuality fit, String name) {}
 
-    private List<Match> matches(String name, String... texts) {
-        return matches(name, List.of(texts), true, List.of());
+    private List<Match> matches(String name, String... strings) {
+        return matches(name, List.of(strings), true, List.of());
     }
 
-    private List<Match> matches(String name, List<String> texts, boolean typos, List<String> context) {
+    private List<Match> matches(String name, List<String> strings, boolean typos, List<String> context) {
         List<String> words = List.of(text.split(" ", -1));
         List<MatchQuality> qualities = new ArrayList<>();
         for (String word : words) {
-            qualities.add(MatchQuality.better(best(word, texts, typos), best(word, context, true)));
+            qualities.add(MatchQuality.better(best(word, strings, typos), best(word, context, true)));
         }
-        if (qualities.contains(null) || words.stream().allMatch(word -> best(word, texts, typos) == null)) {
+        if (qualities.contains(null) || words.stream().allMatch(word -> best(word, strings, typos) == null)) {
             return List.of();
         }
         if (words.size() == 1) {
-            return List.of(new Match(best(text, texts, typos), name));
+            return List.of(new Match(best(text, strings, typos), name));
         }
         qualities.add(MatchQuality.WORD);
-        return List.of(new Match(MatchQuality.better(Collections.max(qualities), best(text, texts, false)), name));
+        return List.of(new Match(MatchQuality.better(Collections.max(qualities), best(text, strings, false)), name));
     }
 
-    private static @Nullable MatchQuality best(String word, List<String> texts, boolean typos) {
+    private static @Nullable MatchQuality best(String word, List<String> strings, boolean typos) {
         boolean approximate = typos
                 && word.matches("[A-Za-z_./-]{5,}")
-                && texts.stream().anyMatch(each -> occursWithTypo(word, each));
-        return texts.stream()
+                && strings.stream().anyMatch(each -> occursWithTypo(word, each));
+        return strings.stream()
                 .map(each -> fit(word, each))
                 .filter(Objects::nonNull)
                 .min(Comparator.naturalOrder())
@@ -93,14 +93,14 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer rights) {
     }
 
     private List<Match> services() {
-        Map<String, TreeSet<String>> texts = new TreeMap<>();
+        Map<String, TreeSet<String>> strings = new TreeMap<>();
         for (ServiceNode each : visibleInstances()) {
-            TreeSet<String> its = texts.computeIfAbsent(each.serviceName(), _ -> new TreeSet<>());
+            TreeSet<String> its = strings.computeIfAbsent(each.serviceName(), _ -> new TreeSet<>());
             its.add(each.serviceName());
             its.addAll(each.serviceTags() == null ? List.of() : each.serviceTags());
         }
         List<Match> found = new ArrayList<>();
-        texts.forEach((name, its) -> found.addAll(matches("service " + name, its.toArray(String[]::new))));
+        strings.forEach((name, its) -> found.addAll(matches("service " + name, its.toArray(String[]::new))));
         return found;
     }
 
@@ -113,7 +113,7 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer rights) {
     }
 
     private boolean reads(Resource resource, String name) {
-        return rights.allows(resource, Access.READ, name);
+        return permissions.allows(resource, Access.READ, name);
     }
 
     private List<Match> nodes() {

@@ -87,11 +87,11 @@ class SearchTest {
                 .append("\" }\n");
     }
 
-    private static SearchQuery question(String text, int limit, String after) {
+    private static SearchQuery request(String text, int limit, String after) {
         return SearchQuery.of(text, List.of(), limit, after);
     }
 
-    private static String told(SearchMatch match) {
+    private static String notified(SearchMatch match) {
         return switch (match.kind()) {
             case "instance" -> "instance " + match.name() + " " + match.node() + " " + match.id();
             case "session" -> "session " + match.id();
@@ -99,9 +99,9 @@ class SearchTest {
         };
     }
 
-    private static List<String> told(Search.Result result) {
-        return Objects.requireNonNull(result.answer().matches()).stream()
-                .map(SearchTest::told)
+    private static List<String> notified(Search.Result result) {
+        return Objects.requireNonNull(result.response().matches()).stream()
+                .map(SearchTest::notified)
                 .toList();
     }
 
@@ -109,14 +109,14 @@ class SearchTest {
     void returnsBestMatchesFirst() throws RulesException {
         for (int round = 0; round < ROUNDS; round++) {
             StateSnapshot state = randomState(round);
-            Authorizer rights = randomRights();
+            Authorizer permissions = randomRights();
             for (String text : TEXTS) {
-                List<String> expected = new NaiveSearch(state, text, rights).matches();
-                Search.Result all = Search.run(state, question(text, 1_000, ""), rights, Access.READ, WIDE);
-                assertThat(told(all))
+                List<String> expected = new NaiveSearch(state, text, permissions).matches();
+                Search.Result all = Search.run(state, request(text, 1_000, ""), permissions, Access.READ, WIDE);
+                assertThat(notified(all))
                         .as("seed %d round %d: %s", seed, round, text)
                         .isEqualTo(expected);
-                assertThat(all.answer().next()).isEmpty();
+                assertThat(all.response().next()).isEmpty();
             }
         }
     }
@@ -125,7 +125,7 @@ class SearchTest {
     void paginationFindsTheSameMatches() throws RulesException {
         for (int round = 0; round < ROUNDS; round++) {
             StateSnapshot state = randomState(round);
-            Authorizer rights = randomRights();
+            Authorizer permissions = randomRights();
             Search.Bounds bounds = new Search.Bounds(1 + random.nextInt(20), 1 + random.nextInt(20));
             int limit = 1 + random.nextInt(5);
             for (String text : TEXTS) {
@@ -133,30 +133,33 @@ class SearchTest {
                 long searched = 0;
                 String next = "";
                 do {
-                    Search.Result part = Search.run(state, question(text, limit, next), rights, Access.READ, bounds);
-                    assertThat(told(part)).hasSizeLessThanOrEqualTo(limit);
-                    found.addAll(told(part));
-                    searched += part.answer().searched();
-                    next = part.answer().next();
-                    checkVisible(ScanRange.parse(next), rights);
+                    Search.Result part =
+                            Search.run(state, request(text, limit, next), permissions, Access.READ, bounds);
+                    assertThat(notified(part)).hasSizeLessThanOrEqualTo(limit);
+                    found.addAll(notified(part));
+                    searched += part.response().searched();
+                    next = part.response().next();
+                    checkVisible(ScanRange.parse(next), permissions);
                 } while (!next.isEmpty());
                 assertThat(found)
                         .as("seed %d round %d: %s, %d at a time", seed, round, text, limit)
-                        .containsExactlyInAnyOrderElementsOf(new NaiveSearch(state, text, rights).matches());
+                        .containsExactlyInAnyOrderElementsOf(new NaiveSearch(state, text, permissions).matches());
                 assertThat(searched)
-                        .isEqualTo(Search.run(state, question(text, 1, ""), rights, Access.READ, WIDE)
-                                .answer()
+                        .isEqualTo(Search.run(state, request(text, 1, ""), permissions, Access.READ, WIDE)
+                                .response()
                                 .searched());
             }
         }
     }
 
     /** Clients can decode the cursor, so it must not reveal hidden names. */
-    private static void checkVisible(ScanRange stretch, Authorizer rights) {
+    private static void checkVisible(ScanRange stretch, Authorizer permissions) {
         ScanPosition place = stretch.from();
         if (place.kind() == SearchCategory.KEY || place.kind() == SearchCategory.VALUE) {
             String key = new String(place.row().array(), 1, place.row().length() - 1, StandardCharsets.UTF_8);
-            assertThat(rights.allows(Resource.KEY, Access.READ, key)).as(key).isTrue();
+            assertThat(permissions.allows(Resource.KEY, Access.READ, key))
+                    .as(key)
+                    .isTrue();
         }
     }
 
@@ -166,13 +169,8 @@ class SearchTest {
         machine.key("set", "long", "é".repeat(100) + " colour " + "ü".repeat(100));
         machine.key("set", "short", "a colour");
         machine.key("set", "binary", "x");
-        assertThat(Search.run(
-                                machine.snapshot(),
-                                question("Colour", 10, ""),
-                                Authorizer.everything(),
-                                Access.READ,
-                                WIDE)
-                        .answer()
+        assertThat(Search.run(machine.snapshot(), request("Colour", 10, ""), Authorizer.everything(), Access.READ, WIDE)
+                        .response()
                         .matches())
                 .extracting(SearchMatch::text)
                 .containsExactly("…" + "é".repeat(29) + " colour " + "ü".repeat(43) + "…", "a colour");
@@ -180,9 +178,9 @@ class SearchTest {
 
     private static List<String> search(Machine machine, String text) {
         Search.Result result =
-                Search.run(machine.snapshot(), question(text, 10, ""), Authorizer.everything(), Access.READ, WIDE);
-        return Objects.requireNonNull(result.answer().matches()).stream()
-                .map(match -> (told(match) + " " + match.text()).strip())
+                Search.run(machine.snapshot(), request(text, 10, ""), Authorizer.everything(), Access.READ, WIDE);
+        return Objects.requireNonNull(result.response().matches()).stream()
+                .map(match -> (notified(match) + " " + match.text()).strip())
                 .toList();
     }
 

@@ -12,13 +12,11 @@ import dev.praetor.model.session.Session;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.state.Applied;
 import dev.praetor.state.RandomCommands;
-import dev.praetor.state.StateMachine;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.ListServices;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
 import dev.praetor.state.config.GetConfigEntry;
 import dev.praetor.state.config.ListConfigEntries;
 import dev.praetor.state.coordinate.CoordinateTables;
@@ -27,10 +25,14 @@ import dev.praetor.state.federation.GetFederationState;
 import dev.praetor.state.kv.GetKey;
 import dev.praetor.state.kv.KeyTables;
 import dev.praetor.state.kv.ListEntries;
+import dev.praetor.state.machine.StateMachine;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.query.FindPreparedQuery;
 import dev.praetor.state.query.QueryTables;
 import dev.praetor.state.session.SessionTables;
 import dev.praetor.state.snapshot.archive.Variants;
+import dev.praetor.state.snapshot.format.RecordType;
+import dev.praetor.state.snapshot.format.StateException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -248,17 +250,17 @@ class ConsulArchiveTest {
 
     @Test
     void rejectsStatesThatCrashConsul() {
-        refused(new byte[0], "EOF");
-        refused(with("2\u0080"), "Unrecognized msg type 50");
-        refused(with("\u0004\u0080"), "Unrecognized msg type 4");
-        refused(with("\"\u0080"), "Unrecognized msg type 34");
-        refused(with("F\u0080"), "msg type <70> is a Consul Enterprise log entry. Consul CE cannot restore it");
-        refused(with("\u00b8\u0080"), "msg type <184> is a Consul Enterprise log entry. Consul CE cannot restore it");
-        refused(with("\u0082\u0080"), "msg type <130> is a Consul Enterprise log entry. Consul CE cannot restore it");
-        refused(with("\u0002"), "unexpected EOF");
-        refused(with("\u0002\u0081\u00a3Key\u00da\u0001"), "unexpected EOF");
-        refused(with("\u0002\u0081\u00a3Key\u00db\u007f\u00ff\u00ff\u00ff"), "a record is longer than 33554432 bytes");
-        refused(
+        rejected(new byte[0], "EOF");
+        rejected(with("2\u0080"), "Unrecognized msg type 50");
+        rejected(with("\u0004\u0080"), "Unrecognized msg type 4");
+        rejected(with("\"\u0080"), "Unrecognized msg type 34");
+        rejected(with("F\u0080"), "msg type <70> is a Consul Enterprise log entry. Consul CE cannot restore it");
+        rejected(with("\u00b8\u0080"), "msg type <184> is a Consul Enterprise log entry. Consul CE cannot restore it");
+        rejected(with("\u0082\u0080"), "msg type <130> is a Consul Enterprise log entry. Consul CE cannot restore it");
+        rejected(with("\u0002"), "unexpected EOF");
+        rejected(with("\u0002\u0081\u00a3Key\u00da\u0001"), "unexpected EOF");
+        rejected(with("\u0002\u0081\u00a3Key\u00db\u007f\u00ff\u00ff\u00ff"), "a record is longer than 33554432 bytes");
+        rejected(
                 with("\u0002\u0081\u00abModifyIndex\u00cf\u00ff\u00ff\u00ff\u00ff\u00ff\u00ff\u00ff\u00ff"),
                 "index 18446744073709551615 is out of range");
         assertThatThrownBy(() -> check(with("\u0002\u00a3abc"))).isInstanceOf(StateException.class);
@@ -301,7 +303,7 @@ class ConsulArchiveTest {
         return Variants.join(HEADER, Variants.ascii(records));
     }
 
-    private static void refused(byte[] state, String text) {
+    private static void rejected(byte[] state, String text) {
         assertThatThrownBy(() -> check(state))
                 .isInstanceOf(StateException.class)
                 .hasMessage(text);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.state.RandomCommands;
-import dev.praetor.state.StateMachine;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.StateModules;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

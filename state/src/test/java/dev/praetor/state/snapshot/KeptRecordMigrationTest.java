@@ -34,6 +34,7 @@ import dev.praetor.state.kept.KeptTables;
 import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.query.FindPreparedQuery;
 import dev.praetor.state.query.QueryTables;
+import dev.praetor.state.snapshot.format.RecordType;
 import dev.praetor.state.table.Transaction;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

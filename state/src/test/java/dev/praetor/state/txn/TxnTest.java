@@ -110,7 +110,7 @@ class TxnTest {
                         key("get", "none"), key("set", "new"), key("check-not-exists", "a"), key("delete-tree", "")))
                 .containsExactly("0 key \"none\" doesn't exist", "2 key \"a\" exists");
         assertThat(machine.row("a").raftIndex().modifyIndex()).isEqualTo(1);
-        assertThat(machine.ask(new GetKey(Bytes.of("new")))).isNull();
+        assertThat(machine.call(new GetKey(Bytes.of("new")))).isNull();
         assertThat(machine.changes().isEmpty()).isTrue();
     }
 
@@ -241,7 +241,7 @@ class TxnTest {
                 null,
                 null,
                 new TxnSessionOp("delete", new SessionBuilder().id("s").build())));
-        assertThat(machine.ask(new GetSession("s"))).isNull();
+        assertThat(machine.call(new GetSession("s"))).isNull();
     }
 
     @Test

@@ -42,14 +42,14 @@ final class AddressFunctions {
         functions.put("GetPublicInterfaces", Function.of(in -> reachable(false)));
         functions.put("GetPrivateIP", Function.of(in -> reachable(true).first()));
         functions.put("GetPublicIP", Function.of(in -> reachable(false).first()));
-        functions.put("GetPrivateIPs", Function.of(in -> everywhere(true).texts()));
-        functions.put("GetPublicIPs", Function.of(in -> everywhere(false).texts()));
+        functions.put("GetPrivateIPs", Function.of(in -> everywhere(true).strings()));
+        functions.put("GetPublicIPs", Function.of(in -> everywhere(false).strings()));
         functions.put(
                 "GetInterfaceIP",
                 Function.of(in -> ofInterface(text(in, 0), true).first(), TEXT));
         functions.put(
                 "GetInterfaceIPs",
-                Function.of(in -> ofInterface(text(in, 0), false).texts(), TEXT));
+                Function.of(in -> ofInterface(text(in, 0), false).strings(), TEXT));
         functions.put("include", filter(true));
         functions.put("exclude", filter(false));
         functions.put("sort", Function.of(in -> order.sort(text(in, 0), addresses(in, 1)), TEXT, ADDRESSES));
@@ -121,8 +121,8 @@ final class AddressFunctions {
         return new Addresses(List.copyOf(kept));
     }
 
-    private static Addresses limit(long most, List<InterfaceAddress> from) {
-        return new Addresses(from.subList(0, (int) Math.min(most, from.size())));
+    private static Addresses limit(long max, List<InterfaceAddress> from) {
+        return new Addresses(from.subList(0, (int) Math.min(max, from.size())));
     }
 
     private static Addresses offset(long offset, List<InterfaceAddress> from) throws TemplateException {
@@ -172,11 +172,11 @@ final class AddressFunctions {
     }
 
     private static String join(String name, String separator, Addresses from) throws TemplateException {
-        List<String> texts = new ArrayList<>();
+        List<String> strings = new ArrayList<>();
         for (InterfaceAddress each : from.all()) {
-            texts.add(Attributes.of(each, name));
+            strings.add(Attributes.of(each, name));
         }
-        return String.join(separator, texts);
+        return String.join(separator, strings);
     }
 
     /** Returns an attribute of an address, or of the first address in a list. */

@@ -7,12 +7,12 @@ import java.util.stream.Collectors;
 /** A list of interface addresses, passed between template functions. Immutable. */
 record Addresses(List<InterfaceAddress> all) {
 
-    Addresses where(Predicate<InterfaceAddress> wanted) {
-        return new Addresses(all.stream().filter(wanted).toList());
+    Addresses where(Predicate<InterfaceAddress> expected) {
+        return new Addresses(all.stream().filter(expected).toList());
     }
 
     /** Returns the addresses without prefix lengths, separated by spaces. */
-    String texts() {
+    String strings() {
         return all.stream().map(each -> each.subnet().address()).collect(Collectors.joining(" "));
     }
 

@@ -165,13 +165,13 @@ final class Evaluator {
         if (function.variadic() || function.parameters().get(at).takes(value)) {
             return;
         }
-        Function.Type wanted = function.parameters().get(at);
+        Function.Type expected = function.parameters().get(at);
         boolean constant = given instanceof Operand.Constant written && Objects.equals(written.value(), value);
         String message = !constant
-                ? "wrong type for value; expected " + wanted.word() + "; got " + Values.type(value)
-                : wanted.constant().isEmpty()
-                        ? "can't handle " + given + " for arg of type " + wanted.word()
-                        : "expected " + wanted.constant() + "; found " + given;
+                ? "wrong type for value; expected " + expected.word() + "; got " + Values.type(value)
+                : expected.constant().isEmpty()
+                        ? "can't handle " + given + " for arg of type " + expected.word()
+                        : "expected " + expected.constant() + "; found " + given;
         throw error(given.position(), given.toString(), message);
     }
 

@@ -26,7 +26,7 @@ final class Filters {
      * @param include true to keep the matching addresses, false to keep the others
      */
     Addresses filter(boolean include, String selector, String argument, Addresses from) throws TemplateException {
-        List<Predicate<InterfaceAddress>> wanted = switch (selector.toLowerCase(Locale.ROOT)) {
+        List<Predicate<InterfaceAddress>> expected = switch (selector.toLowerCase(Locale.ROOT)) {
             case "address" ->
                 List.of(matches("address", argument, each -> each.subnet().toString()));
             case "name" -> List.of(matches("name", argument, InterfaceAddress::interfaceName));
@@ -44,16 +44,16 @@ final class Filters {
         boolean byAddress = selector.equalsIgnoreCase("type");
         List<InterfaceAddress> kept = new ArrayList<>();
         if (byAddress) {
-            from.all().forEach(each -> wanted.forEach(one -> keep(include, one, each, kept)));
+            from.all().forEach(each -> expected.forEach(one -> keep(include, one, each, kept)));
         } else {
-            wanted.forEach(one -> from.all().forEach(each -> keep(include, one, each, kept)));
+            expected.forEach(one -> from.all().forEach(each -> keep(include, one, each, kept)));
         }
         return new Addresses(List.copyOf(kept));
     }
 
     private static void keep(
-            boolean include, Predicate<InterfaceAddress> wanted, InterfaceAddress each, List<InterfaceAddress> kept) {
-        if (wanted.test(each) == include) {
+            boolean include, Predicate<InterfaceAddress> expected, InterfaceAddress each, List<InterfaceAddress> kept) {
+        if (expected.test(each) == include) {
             kept.add(each);
         }
     }

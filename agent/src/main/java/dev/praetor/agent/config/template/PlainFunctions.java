@@ -37,12 +37,12 @@ final class PlainFunctions {
     }
 
     /** Returns the first value with the wanted truth value, or else the last value. */
-    private static @Nullable Object first(List<@Nullable Object> values, boolean wanted) throws TemplateException {
+    private static @Nullable Object first(List<@Nullable Object> values, boolean expected) throws TemplateException {
         if (values.isEmpty()) {
             throw new TemplateException("wrong number of args: want at least 1 got 0");
         }
         for (Object value : values) {
-            if (Values.isTrue(value) == wanted) {
+            if (Values.isTrue(value) == expected) {
                 return value;
             }
         }
@@ -68,16 +68,16 @@ final class PlainFunctions {
         return addresses.all().get((int) at);
     }
 
-    private static Function compare(IntPredicate wanted) {
+    private static Function compare(IntPredicate expected) {
         return Function.of(
                 in -> {
                     Object one = in.get(0);
                     Object other = in.get(1);
                     if (one instanceof Long left && other instanceof Long right) {
-                        return wanted.test(left.compareTo(right));
+                        return expected.test(left.compareTo(right));
                     }
                     if (one instanceof String left && other instanceof String right) {
-                        return wanted.test(left.compareTo(right));
+                        return expected.test(left.compareTo(right));
                     }
                     throw new TemplateException("incompatible types for comparison");
                 },
@@ -108,7 +108,7 @@ final class PlainFunctions {
             } else if ("svd".indexOf(verb) >= 0 && next < in.size()) {
                 out.append(Values.shown(in.get(next++)));
             } else {
-                throw new TemplateException("printf takes %s, %v and %d, with a value each");
+                throw new TemplateException("printf supports only %s, %v and %d, and needs one argument for each");
             }
         }
         return out.toString();

@@ -43,7 +43,7 @@ final class SpecialNetworks {
         for (int at = 1; at < words.length; at++) {
             Subnet subnet = Subnet.parse(words[at]);
             if (subnet == null) {
-                throw new IllegalStateException("special-networks.txt: " + words[at] + " is no network");
+                throw new IllegalStateException("special-networks.txt: " + words[at] + " is not a valid network");
             }
             subnets.add(subnet);
         }

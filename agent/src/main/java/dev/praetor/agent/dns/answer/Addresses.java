@@ -38,9 +38,9 @@ final class Addresses {
     /**
      * Returns an instance's own IP address or host name, or {@code null} to use the node's.
      *
-     * @param asked the query name without its trailing dot; an instance with this address uses the node's instead
+     * @param requested the query name without its trailing dot; an instance with this address uses the node's instead
      */
-    static @Nullable String own(CheckServiceNode instance, int type, String asked) {
+    static @Nullable String own(CheckServiceNode instance, int type, String requested) {
         NodeService service = instance.service();
         if (service == null) {
             return null;
@@ -58,7 +58,7 @@ final class Addresses {
                 };
         String address = preferred == null ? service.address() : preferred;
         String name = address.endsWith(".") ? address.substring(0, address.length() - 1) : address;
-        return address.isEmpty() || name.equals(asked) ? null : address;
+        return address.isEmpty() || name.equals(requested) ? null : address;
     }
 
     private static @Nullable String address(Map<String, ServiceAddress> tagged, String tag) {

@@ -54,24 +54,24 @@ public final class Assembler {
         Limits limits = manner.limits();
         int total = template.answers();
         boolean chosen = template.shuffled() && limits.chosen() > 0 && limits.chosen() < total;
-        int wanted = chosen ? limits.chosen() : total;
-        arrange(template, total, Math.min(wanted, limits.answers()));
+        int expected = chosen ? limits.chosen() : total;
+        arrange(template, total, Math.min(expected, limits.answers()));
         // Consul omits the OPT record only from REFUSED responses.
         Query.Edns edns = template.responseCode() == ResponseCodes.REFUSED ? null : query.edns();
         int opt = Template.optLength(edns);
         int length = template.length() + opt;
-        for (int i = wanted; i < total; i++) {
+        for (int i = expected; i < total; i++) {
             length -= template.answerLength(order[i]);
         }
-        boolean fits = wanted <= 1 || length <= limits.bytes() - SPARE_BYTES;
-        if (wanted <= limits.answers() && fits) {
-            return length > MAX_BYTES ? 0 : whole(template, query, edns, manner, wanted, length);
+        boolean fits = expected <= 1 || length <= limits.bytes() - SPARE_BYTES;
+        if (expected <= limits.answers() && fits) {
+            return length > MAX_BYTES ? 0 : whole(template, query, edns, manner, expected, length);
         }
-        return truncate(template, query, manner, wanted, opt);
+        return truncate(template, query, manner, expected, opt);
     }
 
     /** Chooses the order of the answer records. */
-    private void arrange(Template template, int total, int wanted) {
+    private void arrange(Template template, int total, int expected) {
         if (order.length < total) {
             order = new int[total];
             starts = new int[total];
@@ -82,7 +82,7 @@ public final class Assembler {
         if (!template.shuffled()) {
             return;
         }
-        for (int i = 0; i < Math.min(wanted, total - 1); i++) {
+        for (int i = 0; i < Math.min(expected, total - 1); i++) {
             int other = i + random.nextInt(total - i);
             int swapped = order[i];
             order[i] = order[other];
@@ -91,9 +91,9 @@ public final class Assembler {
     }
 
     private int whole(
-            Template template, Query query, Query.@Nullable Edns edns, Manner manner, int wanted, int length) {
+            Template template, Query query, Query.@Nullable Edns edns, Manner manner, int expected, int length) {
         ensureCapacity(length);
-        int end = answers(template, query, wanted);
+        int end = answers(template, query, expected);
         int shift = end - template.answersEnd();
         template.copy(template.answersEnd(), template.length(), out, end);
         end += template.length() - template.answersEnd();
@@ -112,16 +112,16 @@ public final class Assembler {
             end = opt(edns, end);
         }
         header(template, query, manner, 0);
-        word(6, wanted);
+        word(6, expected);
         word(8, template.authorities());
         word(10, template.additionals() + (edns == null ? 0 : 1));
         return end;
     }
 
-    private int truncate(Template template, Query query, Manner manner, int wanted, int opt) {
+    private int truncate(Template template, Query query, Manner manner, int expected, int opt) {
         Limits limits = manner.limits();
-        int kept = Math.min(wanted, limits.answers());
-        boolean plain = limits.uncompressed() && kept < wanted;
+        int kept = Math.min(expected, limits.answers());
+        boolean plain = limits.uncompressed() && kept < expected;
         int length = template.questionEnd() + template.authorityEnd() - template.answersEnd();
         int start = template.questionEnd();
         int fitting = 0;
@@ -153,7 +153,7 @@ public final class Assembler {
                 glue++;
             }
         }
-        header(template, query, manner, manner.truncationFlag() && fitting < wanted ? Flags.TRUNCATED : 0);
+        header(template, query, manner, manner.truncationFlag() && fitting < expected ? Flags.TRUNCATED : 0);
         word(6, fitting);
         word(8, template.authorities());
         word(10, glue);

@@ -15,23 +15,23 @@ import dev.praetor.agent.dns.message.RecordTypes;
 public record Limits(int bytes, int answers, int chosen, boolean uncompressed) {
 
     private static final int UDP = 512;
-    private static final int MOST_OVER_UDP = 8;
+    private static final int MAX_OVER_UDP = 8;
     private static final int TCP = 65535;
-    private static final int MOST_OVER_TCP = 4096;
-    private static final int MOST_TARGETS_OVER_TCP = 1024;
+    private static final int MAX_OVER_TCP = 4096;
+    private static final int MAX_TARGETS_OVER_TCP = 1024;
 
     /** Returns the limits for a query. */
     public static Limits of(Query query, boolean tcp, DnsSettings settings) {
         int type = query.question().type();
         int chosen = type == RecordTypes.SRV ? 0 : settings.addressLimit();
         if (tcp) {
-            return new Limits(TCP, type == RecordTypes.SRV ? MOST_TARGETS_OVER_TCP : MOST_OVER_TCP, chosen, false);
+            return new Limits(TCP, type == RecordTypes.SRV ? MAX_TARGETS_OVER_TCP : MAX_OVER_TCP, chosen, false);
         }
         Query.Edns edns = query.edns();
         int bytes = edns == null ? UDP : Math.max(UDP, edns.udpSize());
         boolean small = bytes == UDP;
         boolean counted = small && !ReverseAnswers.isReverse(query.question().name());
-        int answers = counted ? Math.min(MOST_OVER_UDP, settings.udpAnswerLimit()) : Integer.MAX_VALUE;
+        int answers = counted ? Math.min(MAX_OVER_UDP, settings.udpAnswerLimit()) : Integer.MAX_VALUE;
         return new Limits(bytes, answers, chosen, small);
     }
 }

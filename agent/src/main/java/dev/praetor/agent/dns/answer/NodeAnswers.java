@@ -48,10 +48,10 @@ public final class NodeAnswers {
         if (question.type() != RecordTypes.TXT) {
             addAddress(draft, question, Addresses.of(node, question.type()));
         }
-        boolean asked = question.type() == RecordTypes.TXT || question.type() == RecordTypes.ANY;
+        boolean requested = question.type() == RecordTypes.TXT || question.type() == RecordTypes.ANY;
         Map<String, String> meta = node.meta();
-        if (meta != null && (asked || settings.metaInAdditional())) {
-            List<ResourceRecord> place = asked ? draft.answers() : draft.additional();
+        if (meta != null && (requested || settings.metaInAdditional())) {
+            List<ResourceRecord> place = requested ? draft.answers() : draft.additional();
             new TreeMap<>(meta)
                     .forEach((key, value) -> place.add(
                             ResourceRecord.text(question.name(), settings.nodeTtl(), MetaText.of(key, value))));
@@ -82,8 +82,8 @@ public final class NodeAnswers {
         Draft draft = Draft.of(ResponseCodes.NO_ERROR);
         DnsName owner = question.name().toLowerCase().withSuffix(domain);
         ResourceRecord record = ResourceRecord.address(owner, settings.nodeTtl(), address);
-        boolean asked = question.type() == RecordTypes.ANY || question.type() == record.type();
-        (asked ? draft.answers() : draft.additional()).add(record);
+        boolean requested = question.type() == RecordTypes.ANY || question.type() == record.type();
+        (requested ? draft.answers() : draft.additional()).add(record);
         return draft;
     }
 }

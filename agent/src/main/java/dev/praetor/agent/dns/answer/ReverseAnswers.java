@@ -64,11 +64,11 @@ public final class ReverseAnswers {
 
     /** Returns the node with the given address in any notation, or {@code null}. */
     public static @Nullable Node nodeAt(String address, List<Node> nodes) {
-        byte[] wanted = Ip.parse(address);
+        byte[] expected = Ip.parse(address);
         for (Node node : nodes) {
             String its = node.address();
             // Only IPv6 addresses can be written in several ways.
-            if (its.equals(address) || its.indexOf(':') >= 0 && Arrays.equals(Ip.parse(its), wanted)) {
+            if (its.equals(address) || its.indexOf(':') >= 0 && Arrays.equals(Ip.parse(its), expected)) {
                 return node;
             }
         }

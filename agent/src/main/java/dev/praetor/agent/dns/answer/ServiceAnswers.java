@@ -78,9 +78,9 @@ public final class ServiceAnswers {
             DnsQuestion question, DnsName domain, PreparedQueryExecuteResponse found, RandomGenerator random)
             throws UnwritableException {
         Draft draft = answer(question, domain, found, random).ordered();
-        int most = question.type() == RecordTypes.SRV ? 0 : settings.addressLimit();
-        if (most > 0 && most < draft.answers().size()) {
-            draft.answers().subList(most, draft.answers().size()).clear();
+        int max = question.type() == RecordTypes.SRV ? 0 : settings.addressLimit();
+        if (max > 0 && max < draft.answers().size()) {
+            draft.answers().subList(max, draft.answers().size()).clear();
         }
         return draft;
     }
@@ -112,9 +112,9 @@ public final class ServiceAnswers {
         Draft draft = Draft.inAnyOrder();
         Set<ByteBuffer> seen = new HashSet<>();
         List<String> hosts = new ArrayList<>();
-        String asked = textOf(question.name());
+        String requested = textOf(question.name());
         for (CheckServiceNode instance : instances) {
-            String address = addressOf(instance, question.type(), asked);
+            String address = addressOf(instance, question.type(), requested);
             byte[] ip = Ip.parse(address);
             if (ip == null) {
                 hosts.add(address);
@@ -150,10 +150,10 @@ public final class ServiceAnswers {
             throws UnwritableException {
         Draft draft = Draft.inAnyOrder();
         Set<String> seen = new HashSet<>();
-        String asked = textOf(question.name());
+        String requested = textOf(question.name());
         for (CheckServiceNode instance : instances) {
             Node node = Objects.requireNonNull(instance.node());
-            String own = Addresses.own(instance, question.type(), asked);
+            String own = Addresses.own(instance, question.type(), requested);
             String address = own == null ? Addresses.of(node, question.type()) : own;
             NodeService service = instance.service();
             int port = service == null ? 0 : service.port();
@@ -194,8 +194,8 @@ public final class ServiceAnswers {
         }
     }
 
-    private static String addressOf(CheckServiceNode instance, int type, String asked) {
-        String own = Addresses.own(instance, type, asked);
+    private static String addressOf(CheckServiceNode instance, int type, String requested) {
+        String own = Addresses.own(instance, type, requested);
         return own == null ? Addresses.of(Objects.requireNonNull(instance.node()), type) : own;
     }
 

@@ -82,9 +82,9 @@ final class Aliases {
         return resolver.draft(alias.name(), domain, depth + 1).map(Draft::answers);
     }
 
-    private static void add(List<ResourceRecord> found, Draft.Alias alias, int asked) {
+    private static void add(List<ResourceRecord> found, Draft.Alias alias, int requested) {
         for (ResourceRecord record : new ArrayList<>(found)) {
-            if (isOtherAddress(record, asked)) {
+            if (isOtherAddress(record, requested)) {
                 continue;
             }
             if (alias.ttl() == Draft.Alias.AS_FOUND) {
@@ -96,8 +96,8 @@ final class Aliases {
     }
 
     /** Local lookups return both address families, but an A or AAAA query must get only its own. */
-    private static boolean isOtherAddress(ResourceRecord record, int asked) {
-        boolean addresses = asked == RecordTypes.A || asked == RecordTypes.AAAA;
-        return addresses && record.isAddress() && record.type() != asked;
+    private static boolean isOtherAddress(ResourceRecord record, int requested) {
+        boolean addresses = requested == RecordTypes.A || requested == RecordTypes.AAAA;
+        return addresses && record.isAddress() && record.type() != requested;
     }
 }

@@ -27,13 +27,14 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySource;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.QueryMethods;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.QueryMethods;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -89,7 +90,7 @@ final class CatalogReads {
     Reply<RpcResponse<IndexedCheckServiceNodes>> service(Lookup.Service lookup) {
         boolean tagged = !lookup.tag().isEmpty();
         return read(
-                        Methods.HEALTH_SERVICE_NODES,
+                        HealthMethods.SERVICE_NODES,
                         with -> new ServiceSpecificRequestBuilder()
                                 .datacenter(lookup.datacenter())
                                 .serviceName(lookup.name())
@@ -111,7 +112,7 @@ final class CatalogReads {
 
     /** Whether addresses in this datacenter are used without WAN address translation. */
     private boolean usesLanAddresses(String datacenter) {
-        return !settings.wideAddresses() || datacenter.isEmpty() || datacenter.equals(settings.datacenter());
+        return !settings.wanAddresses() || datacenter.isEmpty() || datacenter.equals(settings.datacenter());
     }
 
     private static @Nullable List<CheckServiceNode> withWanAddresses(@Nullable List<CheckServiceNode> nodes) {
@@ -121,7 +122,7 @@ final class CatalogReads {
     /** Looks up a node by name or ID. */
     Reply<RpcResponse<IndexedNodeServices>> node(Lookup.Node lookup) {
         return read(
-                        Methods.CATALOG_NODE_SERVICES,
+                        CatalogMethods.NODE_SERVICES,
                         with -> new NodeSpecificRequest(lookup.datacenter(), lookup.nameOrId(), "", false, with),
                         IndexedNodeServices::meta)
                 .map(answer -> usesLanAddresses(lookup.datacenter()) ? answer : withWanAddresses(answer));
@@ -163,7 +164,7 @@ final class CatalogReads {
                                         CacheRequest.Kind.SIMPLE,
                                         options.token()),
                                 options)
-                        .map(Cached::answer)
+                        .map(Cached::response)
                 : read(QueryMethods.EXECUTE, request, PreparedQueryExecuteResponse::meta);
         return reply.map(answer -> usesLanAddresses(answer.value().datacenter())
                 ? answer
@@ -176,18 +177,18 @@ final class CatalogReads {
 
     /** Lists all known datacenters. */
     Reply<List<String>> datacenters() {
-        return router.call(Methods.CATALOG_LIST_DATACENTERS, new DatacentersRequest(options()), Caller.SELF)
+        return router.call(CatalogMethods.LIST_DATACENTERS, new DatacentersRequest(options()), Caller.SELF)
                 .map(RpcResponse::value);
     }
 
     /** Lists the nodes in a datacenter. */
     Reply<RpcResponse<IndexedNodes>> nodes(String datacenter) {
-        return read(Methods.CATALOG_LIST_NODES, with -> datacenterRequest(datacenter, with), IndexedNodes::meta);
+        return read(CatalogMethods.LIST_NODES, with -> datacenterRequest(datacenter, with), IndexedNodes::meta);
     }
 
     /** Lists the services in a datacenter, with their tags. */
     Reply<RpcResponse<IndexedServices>> services(String datacenter) {
-        return read(Methods.CATALOG_LIST_SERVICES, with -> datacenterRequest(datacenter, with), IndexedServices::meta);
+        return read(CatalogMethods.LIST_SERVICES, with -> datacenterRequest(datacenter, with), IndexedServices::meta);
     }
 
     private DCSpecificRequest datacenterRequest(String datacenter, QueryOptions with) {
@@ -198,7 +199,7 @@ final class CatalogReads {
     /** Lists the instances that have the given service address. */
     Reply<RpcResponse<IndexedServiceNodes>> servicesAt(String address) {
         return read(
-                Methods.CATALOG_SERVICE_NODES,
+                CatalogMethods.SERVICE_NODES,
                 with -> new ServiceSpecificRequestBuilder()
                         .datacenter(settings.datacenter())
                         .serviceAddress(address)
@@ -224,7 +225,7 @@ final class CatalogReads {
         if (options.useCache()) {
             CacheRequest<Q, R> question = CacheRequest.refreshed(
                     method, request, reply -> meta.apply(reply).index(), "dns");
-            return cache.read(question, options).map(Cached::answer);
+            return cache.read(question, options).map(Cached::response);
         }
         Reply<RpcResponse<R>> reply = router.call(method, request.apply(options), Caller.SELF);
         return options.allowStale()

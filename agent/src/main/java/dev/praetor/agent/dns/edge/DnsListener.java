@@ -47,17 +47,17 @@ import org.jspecify.annotations.Nullable;
 final class DnsListener implements AutoCloseable {
 
     /** The kernel truncates longer queries, which are then rejected. */
-    static final int LONGEST_DATAGRAM = 2048;
+    static final int MAX_DATAGRAM_LENGTH = 2048;
 
     private static final int MAX_LOOPS = 4;
-    private static final int DATAGRAMS_AT_ONCE = 32;
+    private static final int DATAGRAM_BATCH_SIZE = 32;
 
     /** Holds a few hundred queries, or a few milliseconds of load. Any further queries would be answered too late. */
     private static final int RECEIVE_BUFFER = 256 * 1024;
 
     private static final int MAX_CONNECTIONS = 4096;
     private static final int IDLE_SECONDS = 8;
-    private static final int LONGEST_MESSAGE = 65535;
+    private static final int MAX_MESSAGE_LENGTH = 65535;
 
     private final Transport transport;
     private final EventLoopGroup group;
@@ -82,7 +82,7 @@ final class DnsListener implements AutoCloseable {
      *
      * @param randoms creates a generator for each event loop
      */
-    void answerWith(
+    void respondWith(
             Supplier<Resolver> resolvers, Clock clock, DnsTelemetry telemetry, Supplier<RandomGenerator> randoms) {
         for (EventExecutor executor : group) {
             EventLoop loop = (EventLoop) executor;
@@ -153,10 +153,10 @@ final class DnsListener implements AutoCloseable {
         Bootstrap bootstrap = datagrams(shared).group(group).handler(new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
-                PerAddressSockets asked = everywhere
+                PerAddressSockets requested = everywhere
                         ? new PerAddressSockets(channel.eventLoop(), own -> open(channel.eventLoop(), own))
                         : null;
-                answer(channel, asked, ipv6);
+                answer(channel, requested, ipv6);
             }
         });
         if (everywhere) {
@@ -189,10 +189,10 @@ final class DnsListener implements AutoCloseable {
         return bound;
     }
 
-    private void answer(Channel channel, @Nullable PerAddressSockets asked, @Nullable Ipv6Sockets ipv6) {
+    private void answer(Channel channel, @Nullable PerAddressSockets requested, @Nullable Ipv6Sockets ipv6) {
         Responder responder = responders.get(channel.eventLoop());
         if (responder != null) {
-            channel.pipeline().addLast(new UdpQueries(responder, asked, ipv6));
+            channel.pipeline().addLast(new UdpQueries(responder, requested, ipv6));
         }
     }
 
@@ -204,12 +204,12 @@ final class DnsListener implements AutoCloseable {
         if (shared) {
             bootstrap
                     .option(UnixChannelOption.SO_REUSEPORT, true)
-                    .option(EpollChannelOption.MAX_DATAGRAM_PAYLOAD_SIZE, LONGEST_DATAGRAM)
+                    .option(EpollChannelOption.MAX_DATAGRAM_PAYLOAD_SIZE, MAX_DATAGRAM_LENGTH)
                     .option(
                             ChannelOption.RECVBUF_ALLOCATOR,
-                            new FixedRecvByteBufAllocator(LONGEST_DATAGRAM * DATAGRAMS_AT_ONCE));
+                            new FixedRecvByteBufAllocator(MAX_DATAGRAM_LENGTH * DATAGRAM_BATCH_SIZE));
         } else {
-            bootstrap.option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(LONGEST_DATAGRAM));
+            bootstrap.option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(MAX_DATAGRAM_LENGTH));
         }
         return bootstrap;
     }
@@ -256,7 +256,7 @@ final class DnsListener implements AutoCloseable {
             channel.pipeline()
                     .addLast(
                             new IdleStateHandler(0, 0, IDLE_SECONDS),
-                            new LengthFieldBasedFrameDecoder(LONGEST_MESSAGE + 2, 0, 2, 0, 2),
+                            new LengthFieldBasedFrameDecoder(MAX_MESSAGE_LENGTH + 2, 0, 2, 0, 2),
                             new TcpQueries(responder, connections::decrementAndGet));
         }
     }

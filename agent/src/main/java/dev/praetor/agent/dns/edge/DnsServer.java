@@ -4,7 +4,7 @@ import dev.praetor.agent.cache.AgentCache;
 import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.time.Clock;
-import dev.praetor.server.route.Router;
+import dev.praetor.protocol.Router;
 import io.netty.buffer.ByteBufUtil;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -51,7 +51,7 @@ public final class DnsServer implements AutoCloseable {
         this.cache = cache;
         telemetry = new DnsTelemetry(metrics, nodeName);
         configure(settings);
-        listener.answerWith(
+        listener.respondWith(
                 () -> Objects.requireNonNull(resolver),
                 clock,
                 telemetry,
@@ -85,13 +85,13 @@ public final class DnsServer implements AutoCloseable {
         Supplier<Resolver> reading = with.isEmpty()
                 ? () -> Objects.requireNonNull(resolver)
                 : () -> Objects.requireNonNull(resolvers).apply(() -> with);
-        listener.respond(message, tcp, client, reading, made -> {
-            if (made == null) {
+        listener.respond(message, tcp, client, reading, created -> {
+            if (created == null) {
                 answer.accept(null);
                 return;
             }
-            byte[] bytes = ByteBufUtil.getBytes(made);
-            made.release();
+            byte[] bytes = ByteBufUtil.getBytes(created);
+            created.release();
             answer.accept(bytes);
         });
     }

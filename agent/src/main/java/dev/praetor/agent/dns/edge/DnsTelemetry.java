@@ -41,7 +41,7 @@ final class DnsTelemetry {
         return metrics.sample("dns.query", node, new Label("type", type));
     }
 
-    void answered(DnsQuestion question, long nanoseconds) {
+    void responded(DnsQuestion question, long nanoseconds) {
         double milliseconds = nanoseconds / 1e6;
         sampleOf(question.type()).add(milliseconds);
         (ReverseAnswers.isReverse(question.name()) ? reverses : domains).add(milliseconds);

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class Ipv6Sockets {
 
     private static final Logger log = LoggerFactory.getLogger("agent.dns");
-    private static final long RESCAN_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long RESCAN_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final int port;
     private final Supplier<List<InetAddress>> addresses;
@@ -77,7 +77,7 @@ final class Ipv6Sockets {
     void rescanSoon() {
         long now = System.nanoTime();
         long due = nextScanNanos.get();
-        if (now - due >= 0 && nextScanNanos.compareAndSet(due, now + RESCAN_PAUSE_NANOS)) {
+        if (now - due >= 0 && nextScanNanos.compareAndSet(due, now + RESCAN_INTERVAL_NANOS)) {
             Thread.startVirtualThread(() -> Tasks.run("dns_address_scan", this::scan));
         }
     }
@@ -90,7 +90,7 @@ final class Ipv6Sockets {
         Map<String, List<ChannelFuture>> previous = new HashMap<>(sockets);
         sockets.clear();
         for (InetAddress address :
-                addresses.get().stream().limit(PerAddressSockets.MOST).toList()) {
+                addresses.get().stream().limit(PerAddressSockets.MAX_SOCKETS).toList()) {
             sockets.computeIfAbsent(address.getHostAddress(), text -> {
                 List<ChannelFuture> bound = previous.remove(text);
                 return bound == null ? opener.apply(new InetSocketAddress(address, port)) : bound;

@@ -12,13 +12,13 @@ import java.util.function.Function;
 /**
  * Per-address UDP sockets next to a wildcard socket. Clients drop responses that do not come from the address they
  * queried, but a wildcard socket's source address is chosen by routing. So the first query to an address opens a socket
- * bound to it, which also receives later queries. Beyond {@link #MOST} addresses, responses use the wildcard socket.
+ * bound to it, which also receives later queries. Beyond {@link #MAX_SOCKETS} addresses, responses use the wildcard socket.
  * Owned by one event loop.
  */
 final class PerAddressSockets {
 
     /** More addresses than a machine normally has, apart from 127.0.0.0/8. */
-    static final int MOST = 256;
+    static final int MAX_SOCKETS = 256;
 
     private final EventLoop loop;
     private final Function<InetSocketAddress, ChannelFuture> opener;
@@ -35,18 +35,18 @@ final class PerAddressSockets {
     /**
      * Passes the socket for an address to the callback, on the event loop, as soon as it is open.
      *
-     * @param asked the destination address of the query
+     * @param requested the destination address of the query
      * @param otherwise the fallback if the address has no socket of its own
      */
-    void answering(InetSocketAddress asked, Channel otherwise, Consumer<Channel> then) {
-        ChannelFuture socket = sockets.get(asked);
+    void answering(InetSocketAddress requested, Channel otherwise, Consumer<Channel> then) {
+        ChannelFuture socket = sockets.get(requested);
         if (socket == null) {
-            if (sockets.size() >= MOST) {
+            if (sockets.size() >= MAX_SOCKETS) {
                 then.accept(otherwise);
                 return;
             }
-            socket = opener.apply(asked);
-            sockets.put(asked, socket);
+            socket = opener.apply(requested);
+            sockets.put(requested, socket);
         }
         if (socket.isDone()) {
             then.accept(socket.isSuccess() ? socket.channel() : otherwise);

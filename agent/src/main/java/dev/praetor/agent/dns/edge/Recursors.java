@@ -61,7 +61,7 @@ final class Recursors {
             return own(query.question(), ResponseCodes.REFUSED);
         }
         PendingReply<Resolved> reply = new PendingReply<>();
-        ask(query, tcp).whenDone(outcome -> {
+        query(query, tcp).whenDone(outcome -> {
             if (outcome instanceof Outcome.Success<byte[]>(byte[] message)) {
                 reply.succeed(new Resolved.Theirs(message));
                 return;
@@ -87,7 +87,7 @@ final class Recursors {
         }
         DnsQuestion question = new DnsQuestion(name, type, RecordTypes.CLASS_IN);
         PendingReply<List<ResourceRecord>> reply = new PendingReply<>();
-        ask(new Query(0, Flags.RECURSION_DESIRED, question, null), false).whenDone(outcome -> {
+        query(new Query(0, Flags.RECURSION_DESIRED, question, null), false).whenDone(outcome -> {
             if (outcome instanceof Outcome.Success<byte[]>(byte[] message)) {
                 reply.succeed(ResponseReader.answers(message));
                 return;
@@ -97,7 +97,7 @@ final class Recursors {
         return reply;
     }
 
-    private Reply<byte[]> ask(Query query, boolean tcp) {
+    private Reply<byte[]> query(Query query, boolean tcp) {
         if (inFlight.incrementAndGet() > MAX_IN_FLIGHT) {
             inFlight.decrementAndGet();
             return Reply.failed(new java.io.IOException("too many concurrent recursive queries"));
@@ -107,14 +107,14 @@ final class Recursors {
             Collections.shuffle(servers, Random.from(random));
         }
         PendingReply<byte[]> reply = new PendingReply<>();
-        ask(query, tcp, servers, 0).whenDone(outcome -> {
+        query(query, tcp, servers, 0).whenDone(outcome -> {
             inFlight.decrementAndGet();
             reply.complete(outcome);
         });
         return reply;
     }
 
-    private Reply<byte[]> ask(Query query, boolean tcp, List<InetSocketAddress> servers, int next) {
+    private Reply<byte[]> query(Query query, boolean tcp, List<InetSocketAddress> servers, int next) {
         if (next == servers.size()) {
             log.atError()
                     .addKeyValue("question", query.question().name().toString())
@@ -125,7 +125,7 @@ final class Recursors {
         int id = random.nextInt(0x10000);
         byte[] message = UpstreamMessages.query(query, id);
         PendingReply<byte[]> reply = new PendingReply<>();
-        upstream.ask(server, message, tcp, settings.recursion().timeout(), query.question(), id)
+        upstream.query(server, message, tcp, settings.recursion().timeout(), query.question(), id)
                 .whenDone(outcome -> {
                     if (outcome instanceof Outcome.Success<byte[]>(byte[] answer)
                             && isUsable(answer, id, query.question())) {
@@ -136,7 +136,7 @@ final class Recursors {
                             .addKeyValue("question", query.question().name().toString())
                             .addKeyValue("recursor", server.toString())
                             .log("recursor did not answer the question");
-                    ask(query, tcp, servers, next + 1).whenDone(reply::complete);
+                    query(query, tcp, servers, next + 1).whenDone(reply::complete);
                 });
         return reply;
     }

@@ -24,10 +24,10 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
-import dev.praetor.server.endpoint.query.Resolution;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.server.endpoint.query.QueryResolver;
 import dev.praetor.server.route.DatacenterCalls;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.RpcResponse;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -93,10 +93,10 @@ final class Resolver {
             return reverse(query, tcp);
         }
         DnsName domain = zone.domainOf(question.name());
-        return domain == null ? recursors.resolve(query, tcp) : ours(query, domain, client);
+        return domain == null ? recursors.resolve(query, tcp) : resolveLocally(query, domain, client);
     }
 
-    private Reply<Resolved> ours(Query query, DnsName domain, InetAddress client) {
+    private Reply<Resolved> resolveLocally(Query query, DnsName domain, InetAddress client) {
         DnsQuestion question = query.question();
         if (question.type() == RecordTypes.AXFR) {
             return uncached(question, () -> Draft.of(ResponseCodes.NOT_IMPLEMENTED));
@@ -141,7 +141,7 @@ final class Resolver {
     }
 
     private static boolean isAbsence(String message) {
-        return message.contains(DatacenterCalls.NO_PATH) || message.equals(Resolution.NOT_FOUND);
+        return message.contains(DatacenterCalls.NO_PATH) || message.equals(QueryResolver.NOT_FOUND);
     }
 
     private Reply<Resolved> service(DnsQuestion question, DnsName domain, Lookup.Service lookup) {

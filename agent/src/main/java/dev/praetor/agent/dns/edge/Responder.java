@@ -98,14 +98,14 @@ final class Responder {
             answer.accept(null);
             return;
         }
-        long began = clock.nanoTime();
+        long started = clock.nanoTime();
         waiting++;
         resolver.resolve(query, tcp, client).whenDone(outcome -> {
             if (loop.inEventLoop()) {
-                finish(resolver.settings(), query, tcp, began, outcome, answer);
+                finish(resolver.settings(), query, tcp, started, outcome, answer);
                 return;
             }
-            loop.execute(() -> finish(resolver.settings(), query, tcp, began, outcome, answer));
+            loop.execute(() -> finish(resolver.settings(), query, tcp, started, outcome, answer));
         });
     }
 
@@ -113,12 +113,12 @@ final class Responder {
             DnsSettings settings,
             Query query,
             boolean tcp,
-            long began,
+            long started,
             Outcome<Resolved> outcome,
             Consumer<@Nullable ByteBuf> answer) {
         waiting--;
-        long took = clock.nanoTime() - began;
-        telemetry.answered(query.question(), took);
+        long took = clock.nanoTime() - started;
+        telemetry.responded(query.question(), took);
         switch (outcome) {
             // Each recursor has its own timeout, so late upstream responses are not dropped.
             case Outcome.Success<Resolved>(Resolved.Theirs(byte[] message)) ->

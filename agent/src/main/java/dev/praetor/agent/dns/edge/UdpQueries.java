@@ -20,19 +20,19 @@ final class UdpQueries extends ChannelInboundHandlerAdapter {
     private static final Logger log = LoggerFactory.getLogger("agent.dns");
 
     private final Responder responder;
-    private final @Nullable PerAddressSockets asked;
+    private final @Nullable PerAddressSockets requested;
     private final @Nullable Ipv6Sockets ipv6;
-    private final byte[] packet = new byte[DnsListener.LONGEST_DATAGRAM];
+    private final byte[] packet = new byte[DnsListener.MAX_DATAGRAM_LENGTH];
     private boolean reading;
 
     /**
-     * @param asked the per-address sockets, if this is a wildcard socket
+     * @param requested the per-address sockets, if this is a wildcard socket
      * @param ipv6 the per-address sockets for IPv6
      */
-    UdpQueries(Responder responder, @Nullable PerAddressSockets asked, @Nullable Ipv6Sockets ipv6) {
+    UdpQueries(Responder responder, @Nullable PerAddressSockets requested, @Nullable Ipv6Sockets ipv6) {
         this.ipv6 = ipv6;
         this.responder = responder;
-        this.asked = asked;
+        this.requested = requested;
     }
 
     @Override
@@ -66,10 +66,11 @@ final class UdpQueries extends ChannelInboundHandlerAdapter {
             return;
         }
         DatagramPacket packet = new DatagramPacket(answer, sender);
-        if (asked != null
+        if (requested != null
                 && !(sender.getAddress() instanceof Inet6Address)
                 && !recipient.getAddress().isAnyLocalAddress()) {
-            asked.answering(recipient, context.channel(), socket -> socket.writeAndFlush(packet, socket.voidPromise()));
+            requested.answering(
+                    recipient, context.channel(), socket -> socket.writeAndFlush(packet, socket.voidPromise()));
             return;
         }
         if (reading) {

@@ -41,7 +41,7 @@ final class Upstream {
     }
 
     /** Returns the response that matches the question and ID, ignoring other messages. Fails on timeout. */
-    Reply<byte[]> ask(
+    Reply<byte[]> query(
             InetSocketAddress server, byte[] message, boolean tcp, Duration timeout, DnsQuestion question, int id) {
         PendingReply<byte[]> reply = new PendingReply<>();
         Bootstrap bootstrap = new Bootstrap()
@@ -60,7 +60,7 @@ final class Upstream {
         Channel channel = connecting.channel();
         Future<?> deadline = channel.eventLoop()
                 .schedule(
-                        () -> end(channel, reply, new IOException("no answer from " + server)),
+                        () -> end(channel, reply, new IOException("no response from " + server)),
                         timeout.toNanos(),
                         TimeUnit.NANOSECONDS);
         channel.closeFuture().addListener(closed -> {

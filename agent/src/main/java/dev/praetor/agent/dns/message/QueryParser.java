@@ -130,8 +130,8 @@ public final class QueryParser {
         }
         int family = word(packet, at);
         int bits = packet[at + 2] & 0xFF;
-        int most = family == 1 ? 32 : family == 2 ? 128 : 0;
-        if (bits > most || length - 4 > most / 8) {
+        int max = family == 1 ? 32 : family == 2 ? 128 : 0;
+        if (bits > max || length - 4 > max / 8) {
             return null;
         }
         byte[] data = new byte[length];

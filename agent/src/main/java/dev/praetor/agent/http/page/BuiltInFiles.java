@@ -23,27 +23,27 @@ final class BuiltInFiles {
     /**
      * Returns all files in a class path directory, keyed by relative name.
      *
-     * @param folder such as {@code dev/praetor/ui/}; located by its {@code index.html}
+     * @param directory such as {@code dev/praetor/ui/}; located by its {@code index.html}
      * @throws IOException if the directory is missing or unreadable
      */
-    static Map<String, byte[]> read(String folder) throws IOException {
-        URL document = BuiltInFiles.class.getClassLoader().getResource(folder + "index.html");
+    static Map<String, byte[]> read(String directory) throws IOException {
+        URL document = BuiltInFiles.class.getClassLoader().getResource(directory + "index.html");
         if (document == null) {
-            throw new IOException("the program was built without its web page");
+            throw new IOException("this build does not include the web UI");
         }
         return document.openConnection() instanceof JarURLConnection connection
-                ? ofJar(connection, folder)
-                : ofFolder(document);
+                ? ofJar(connection, directory)
+                : ofDirectory(document);
     }
 
-    private static Map<String, byte[]> ofJar(JarURLConnection connection, String folder) throws IOException {
+    private static Map<String, byte[]> ofJar(JarURLConnection connection, String directory) throws IOException {
         connection.setUseCaches(false);
         Map<String, byte[]> files = new HashMap<>();
         try (JarFile jar = connection.getJarFile()) {
             for (JarEntry entry : (Iterable<JarEntry>) jar.stream()::iterator) {
-                if (entry.getName().startsWith(folder) && !entry.isDirectory()) {
+                if (entry.getName().startsWith(directory) && !entry.isDirectory()) {
                     try (InputStream in = jar.getInputStream(entry)) {
-                        files.put(entry.getName().substring(folder.length()), in.readAllBytes());
+                        files.put(entry.getName().substring(directory.length()), in.readAllBytes());
                     }
                 }
             }
@@ -52,7 +52,7 @@ final class BuiltInFiles {
     }
 
     /** Reads from a plain directory, as when running from the source tree. */
-    private static Map<String, byte[]> ofFolder(URL document) throws IOException {
+    private static Map<String, byte[]> ofDirectory(URL document) throws IOException {
         Path root;
         try {
             URI place = document.toURI();

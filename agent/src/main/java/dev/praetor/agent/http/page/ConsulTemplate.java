@@ -51,8 +51,8 @@ final class ConsulTemplate {
             String condition = action.group("condition");
             if (condition != null) {
                 Object value = values.get(condition);
-                parts.push(
-                        new Part(part.shown() && isThere(value), value instanceof List<?> list ? list.getFirst() : ""));
+                parts.push(new Part(
+                        part.shown() && isPresent(value), value instanceof List<?> list ? list.getFirst() : ""));
             } else if (action.group("end") != null && parts.size() > 1) {
                 parts.pop();
             }
@@ -73,7 +73,7 @@ final class ConsulTemplate {
         return IndexHtml.asBytes(String.valueOf(name.isEmpty() ? item : values.getOrDefault(name, "")));
     }
 
-    private static boolean isThere(@Nullable Object value) {
+    private static boolean isPresent(@Nullable Object value) {
         return value != null && !value.equals(false) && !value.equals("");
     }
 }

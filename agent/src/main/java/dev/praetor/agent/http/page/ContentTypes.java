@@ -10,7 +10,7 @@ final class ContentTypes {
     private static final String HTML = "text/html; charset=utf-8";
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String BINARY = "application/octet-stream";
-    private static final int LOOKED_AT = 512;
+    private static final int SNIFF_BYTES = 512;
 
     private static final Map<String, String> TYPES = Map.ofEntries(
             Map.entry("css", "text/css; charset=utf-8"),
@@ -48,7 +48,7 @@ final class ContentTypes {
     }
 
     private static String ofBytes(byte[] bytes) {
-        String text = new String(bytes, 0, Math.min(bytes.length, LOOKED_AT), StandardCharsets.ISO_8859_1);
+        String text = new String(bytes, 0, Math.min(bytes.length, SNIFF_BYTES), StandardCharsets.ISO_8859_1);
         String tag = text.stripLeading().toLowerCase(Locale.ROOT);
         if (tag.startsWith("<!doctype html") || tag.startsWith("<html")) {
             return HTML;

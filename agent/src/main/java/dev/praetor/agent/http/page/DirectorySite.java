@@ -27,15 +27,15 @@ final class DirectorySite implements Site {
 
     private record Kept(FileTime changed, long length, PageFile file) {}
 
-    private final Path folder;
+    private final Path directory;
     private final IndexHtml settings;
     private final Map<Path, SoftReference<Kept>> files = new HashMap<>();
 
     /**
      * @param settings the settings for index.html
      */
-    DirectorySite(Path folder, IndexHtml settings) {
-        this.folder = folder;
+    DirectorySite(Path directory, IndexHtml settings) {
+        this.directory = directory;
         this.settings = settings;
     }
 
@@ -58,17 +58,17 @@ final class DirectorySite implements Site {
         }
         Path inner = file.resolve(DOCUMENT);
         if (!name.isEmpty() && isFile(inner)) {
-            return address.asFolder() ? read(inner) : new UiLookup.Folder(name.substring(name.lastIndexOf('/') + 1));
+            return address.asDirectory() ? read(inner) : new UiLookup.Folder(name.substring(name.lastIndexOf('/') + 1));
         }
-        Path document = folder.resolve(DOCUMENT);
+        Path document = directory.resolve(DOCUMENT);
         return address.isAsset() || !isFile(document) ? UiLookup.NOTHING : read(document);
     }
 
     private Path path(String name) {
         try {
-            return folder.resolve(name);
+            return directory.resolve(name);
         } catch (InvalidPathException noName) {
-            return folder.resolve(DOCUMENT);
+            return directory.resolve(DOCUMENT);
         }
     }
 
@@ -91,7 +91,7 @@ final class DirectorySite implements Site {
         Kept last = reference == null ? null : reference.get();
         if (last == null || !last.changed().equals(now.lastModifiedTime()) || last.length() != now.size()) {
             byte[] bytes = Files.readAllBytes(file);
-            boolean document = file.equals(folder.resolve(DOCUMENT));
+            boolean document = file.equals(directory.resolve(DOCUMENT));
             PageFile read = PageFile.of(file.toString(), document ? settings.filled(bytes) : bytes);
             last = new Kept(now.lastModifiedTime(), now.size(), read);
             files.put(file, new SoftReference<>(last));

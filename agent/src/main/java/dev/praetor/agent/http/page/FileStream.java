@@ -26,10 +26,10 @@ record FileStream(Path file, Executor blocking) implements Streaming {
             }
             output.end();
         } catch (IOException e) {
-            output.breakOff();
+            output.abort();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            output.breakOff();
+            output.abort();
         }
     }
 }

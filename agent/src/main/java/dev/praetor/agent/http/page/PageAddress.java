@@ -8,9 +8,9 @@ import java.util.Deque;
  *
  * @param name the normalized path, with no empty, {@code .} or {@code ..} segments, so it cannot escape a directory;
  *     empty for the root
- * @param asFolder whether it had a trailing slash
+ * @param asDirectory whether it had a trailing slash
  */
-record PageAddress(String name, boolean asFolder) {
+record PageAddress(String name, boolean asDirectory) {
 
     /**
      * @param path the decoded request path

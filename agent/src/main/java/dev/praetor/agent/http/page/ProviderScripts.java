@@ -58,10 +58,10 @@ final class ProviderScripts implements Site {
                 throw new HttpError(500, "Internal Server Error\n");
             }
         }
-        return new UiLookup.Whole(made(joined.toByteArray()), false);
+        return new UiLookup.Whole(created(joined.toByteArray()), false);
     }
 
-    private PageFile made(byte[] bytes) {
+    private PageFile created(byte[] bytes) {
         PageFile last = newest;
         if (last == null || !Arrays.equals(last.plain().bytes(), bytes)) {
             last = PageFile.of(NAME, bytes);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class UiResponses {
 
     private static final Header KEEP_FOR_A_YEAR = new Header("Cache-Control", "public, max-age=31536000, immutable");
-    private static final Header ASK_EACH_TIME = new Header("Cache-Control", "no-cache");
+    private static final Header NO_CACHING = new Header("Cache-Control", "no-cache");
     private static final Header BY_ENCODING = new Header("Vary", "Accept-Encoding");
     private static final Header COMPRESSED = new Header("Content-Encoding", "gzip");
 
@@ -33,11 +33,11 @@ final class UiResponses {
     /**
      * @param own the site's headers
      */
-    Response answer(Request request, UiLookup found, List<Header> own) {
+    Response response(Request request, UiLookup found, List<Header> own) {
         return switch (found) {
             case UiLookup.Whole(PageFile file, boolean lasting) ->
-                whole(request, file, headers(own, lasting ? KEEP_FOR_A_YEAR : ASK_EACH_TIME, BY_ENCODING));
-            case UiLookup.Large large -> large(request, large, headers(own, ASK_EACH_TIME));
+                whole(request, file, headers(own, lasting ? KEEP_FOR_A_YEAR : NO_CACHING, BY_ENCODING));
+            case UiLookup.Large large -> large(request, large, headers(own, NO_CACHING));
             case UiLookup.Folder(String name) -> {
                 // Relative, so that it works behind a proxy that serves the UI at another path.
                 String to = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20") + "/";

@@ -40,14 +40,14 @@ public final class WebUi {
 
     private final RuntimeConfig agent;
     private final Supplier<UiConfig> ui;
-    private final UiResponses answers;
+    private final UiResponses responses;
     private final Executor blocking;
-    private volatile @Nullable Made made;
+    private volatile @Nullable Made created;
 
     private WebUi(RuntimeConfig agent, Supplier<UiConfig> ui, LiveSettings settings, Executor blocking) {
         this.agent = agent;
         this.ui = ui;
-        this.answers = new UiResponses(settings, blocking);
+        this.responses = new UiResponses(settings, blocking);
         this.blocking = blocking;
     }
 
@@ -62,7 +62,7 @@ public final class WebUi {
         if (agent.ui().isServed()) {
             String address = agent.ui().address();
             WebUi page = new WebUi(agent, ui, settings, blocking);
-            routes.page(address, request -> page.answer(request, PageAddress.of(request.argumentText())))
+            routes.page(address, request -> page.response(request, PageAddress.of(request.argumentText())))
                     .page("/" + ROBOTS, page::robots)
                     .home(address);
         }
@@ -72,32 +72,32 @@ public final class WebUi {
     private Reply<Response> robots(Request request) {
         return ui.get().directory().isEmpty()
                 ? Reply.of(Response.text(200, NO_ROBOTS))
-                : answer(request, PageAddress.of(ROBOTS));
+                : response(request, PageAddress.of(ROBOTS));
     }
 
-    private Reply<Response> answer(Request request, PageAddress address) {
+    private Reply<Response> response(Request request, PageAddress address) {
         UiConfig current = ui.get();
-        Made last = made;
+        Made last = created;
         if (last != null && last.config().equals(current) && last.at(address).isInMemory()) {
             return Reply.of(find(request, address, last.at(address)));
         }
-        return Reply.by(blocking, () -> find(request, address, made(current).at(address)));
+        return Reply.by(blocking, () -> find(request, address, created(current).at(address)));
     }
 
     private Response find(Request request, PageAddress address, Site site) {
         try {
-            return answers.answer(request, site.find(address), site.headers());
+            return responses.response(request, site.find(address), site.headers());
         } catch (IOException e) {
             log.atError().addKeyValue("error", e.getMessage()).log("Failed to read a file of the web UI");
             throw new HttpError(500, "UI server is misconfigured.\n");
         }
     }
 
-    private Made made(UiConfig current) throws IOException {
-        Made last = made;
+    private Made created(UiConfig current) throws IOException {
+        Made last = created;
         if (last == null || !last.config().equals(current)) {
             last = new Made(current, page(current), new ProviderScripts(current.metricsProviderFiles()));
-            made = last;
+            created = last;
         }
         return last;
     }
@@ -107,10 +107,10 @@ public final class WebUi {
         if (current.directory().isEmpty()) {
             return new BuiltInSite(BuiltInFiles.read(FILES), document);
         }
-        Path folder = Path.of(current.directory());
-        if (!Files.exists(folder.resolve(Site.DOCUMENT))) {
-            log.warn("ui_config.dir does not contain an index.html, so only its files are served: dir={}", folder);
+        Path directory = Path.of(current.directory());
+        if (!Files.exists(directory.resolve(Site.DOCUMENT))) {
+            log.warn("ui_config.dir does not contain an index.html, so only its files are served: dir={}", directory);
         }
-        return new DirectorySite(folder, document);
+        return new DirectorySite(directory, document);
     }
 }

@@ -43,7 +43,7 @@ class TemplatesTest {
         return new InterfaceAddress(name, flags, Objects.requireNonNull(Subnet.parse(subnet)));
     }
 
-    static List<String> answers() throws IOException {
+    static List<String> responses() throws IOException {
         try (InputStream in = Objects.requireNonNull(TemplatesTest.class.getResourceAsStream("answers.txt"));
                 BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
             return reader.lines().filter(line -> !line.startsWith("#")).toList();

@@ -123,7 +123,7 @@ final class DnsFuzzTest {
                     socket.getOutputStream().write(noise);
                 }
             }
-            assertThat(TestDns.answers(dns.ask("alpha.node.consul", Type.A))).hasSize(1);
+            assertThat(TestDns.answers(dns.call("alpha.node.consul", Type.A))).hasSize(1);
         }
     }
 }

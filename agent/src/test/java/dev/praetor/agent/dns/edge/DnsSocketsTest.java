@@ -66,7 +66,7 @@ final class DnsSocketsTest {
 
     private static void assertAnswers(TestDns dns) throws IOException {
         assertThat(TestDns.answers(dns.askUdp("alpha.node.consul", Type.A))).hasSize(1);
-        assertThat(TestDns.answers(dns.ask("alpha.node.consul", Type.A))).hasSize(1);
+        assertThat(TestDns.answers(dns.call("alpha.node.consul", Type.A))).hasSize(1);
     }
 
     @Test
@@ -168,11 +168,11 @@ final class DnsSocketsTest {
     @Test
     void respondsFromTheQueriedAddress() throws Exception {
         InetSocketAddress everywhere = dns.bindUdp(new InetSocketAddress("0.0.0.0", 0));
-        for (String asked : List.of("127.0.0.1", "127.0.0.2", "127.9.8.7", "127.0.0.2")) {
+        for (String requested : List.of("127.0.0.1", "127.0.0.2", "127.9.8.7", "127.0.0.2")) {
             try (DatagramSocket socket = new DatagramSocket()) {
-                socket.connect(new InetSocketAddress(asked, everywhere.getPort()));
+                socket.connect(new InetSocketAddress(requested, everywhere.getPort()));
                 RawDns.send(socket, query(5, "alpha.node.consul", Type.A));
-                assertThat(id(RawDns.receive(socket))).as(asked).isEqualTo(5);
+                assertThat(id(RawDns.receive(socket))).as(requested).isEqualTo(5);
             }
         }
     }

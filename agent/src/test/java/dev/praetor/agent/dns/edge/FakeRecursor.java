@@ -34,13 +34,13 @@ final class FakeRecursor implements AutoCloseable {
 
     private final DatagramSocket datagrams;
     private final ServerSocket connections;
-    private final Behaviour behaviour;
+    private final Behaviour behavior;
 
     /** The received queries, in order. */
     final List<Message> queries = new CopyOnWriteArrayList<>();
 
-    FakeRecursor(Behaviour behaviour) throws IOException {
-        this.behaviour = behaviour;
+    FakeRecursor(Behaviour behavior) throws IOException {
+        this.behavior = behavior;
         InetAddress here = InetAddress.getByName("127.0.0.1");
         ServerSocket tcp = new ServerSocket(0, 50, here);
         DatagramSocket udp = at(tcp.getLocalPort(), here);
@@ -142,7 +142,7 @@ final class FakeRecursor implements AutoCloseable {
     private List<byte[]> answers(byte[] query, boolean tcp) throws IOException {
         Message message = new Message(query);
         queries.add(message);
-        return behaviour.answers(message, tcp);
+        return behavior.answers(message, tcp);
     }
 
     @Override

@@ -22,14 +22,15 @@ import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryMetaBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.QueryMethods;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.QueryMethods;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -152,7 +153,7 @@ final class FixedCatalog implements Router {
 
     @SuppressWarnings("unchecked") // the method says which type its reply has
     private <Q, R> RpcResponse<R> answer(Method<Q, R> method, Q request) {
-        if (method.equals(Methods.HEALTH_SERVICE_NODES)) {
+        if (method.equals(HealthMethods.SERVICE_NODES)) {
             String name = ((ServiceSpecificRequest) request).serviceName();
             return (RpcResponse<R>) services.getOrDefault(name, kept(new IndexedCheckServiceNodes(List.of(), meta())));
         }
@@ -168,24 +169,24 @@ final class FixedCatalog implements Router {
                     .build();
             return (RpcResponse<R>) new RpcResponse<>(answer, found.encodings());
         }
-        if (method.equals(Methods.CATALOG_NODE_SERVICES)) {
+        if (method.equals(CatalogMethods.NODE_SERVICES)) {
             String name = ((NodeSpecificRequest) request).node();
             return (RpcResponse<R>) nodes.getOrDefault(name, kept(new IndexedNodeServices(null, meta())));
         }
-        if (method.equals(Methods.CATALOG_LIST_NODES)) {
+        if (method.equals(CatalogMethods.LIST_NODES)) {
             List<Node> all = new ArrayList<>();
             nodes.values().forEach(answer -> all.add(nodeOf(answer)));
             return (RpcResponse<R>) kept(new IndexedNodes(all, meta()));
         }
-        if (method.equals(Methods.CATALOG_LIST_SERVICES)) {
+        if (method.equals(CatalogMethods.LIST_SERVICES)) {
             Map<String, List<String>> all = new TreeMap<>();
             services.keySet().forEach(name -> all.put(name, tags.getOrDefault(name, List.of())));
             return (RpcResponse<R>) kept(new IndexedServices(all, meta()));
         }
-        if (method.equals(Methods.CATALOG_SERVICE_NODES)) {
+        if (method.equals(CatalogMethods.SERVICE_NODES)) {
             return (RpcResponse<R>) kept(new IndexedServiceNodes(List.of(), meta()));
         }
-        if (method.equals(Methods.CATALOG_LIST_DATACENTERS)) {
+        if (method.equals(CatalogMethods.LIST_DATACENTERS)) {
             return (RpcResponse<R>) new RpcResponse<>(List.of("dc1"), Encodings.NONE);
         }
         throw new IllegalArgumentException(method.name());

@@ -29,7 +29,7 @@ import org.xbill.DNS.Type;
 final class RandomCatalogTest {
 
     private static final int SPARE_BYTES = 8;
-    private static final int LONGEST = 65535;
+    private static final int MAX_LENGTH = 65535;
 
     private final long seed = Long.getLong("praetor.seed", 1);
     private final SplittableRandom random = new SplittableRandom(seed);
@@ -63,10 +63,10 @@ final class RandomCatalogTest {
                 metaInAdditional);
     }
 
-    private void fill(FixedCatalog catalog, int most) {
+    private void fill(FixedCatalog catalog, int max) {
         for (int i = random.nextInt(2, 8); i > 0; i--) {
             String service = "s" + i + "x".repeat(random.nextInt(20));
-            int count = random.nextInt(1, most);
+            int count = random.nextInt(1, max);
             for (int n = 0; n < count; n++) {
                 add(catalog, service, n);
             }
@@ -102,12 +102,12 @@ final class RandomCatalogTest {
         try (TestDns dns = TestDns.with(configuration())) {
             fill(dns.catalog, random.nextInt(8) == 0 ? 700 : 30);
             for (int i = 0; i < 150; i++) {
-                ask(dns);
+                call(dns);
             }
         }
     }
 
-    private void ask(TestDns dns) throws Exception {
+    private void call(TestDns dns) throws Exception {
         List<String> names = List.copyOf(services.keySet());
         String service = names.get(random.nextInt(names.size()));
         int type = List.of(Type.A, Type.SRV, Type.ANY, Type.TXT).get(random.nextInt(4));
@@ -130,32 +130,32 @@ final class RandomCatalogTest {
         List<Record> answers = answer.getSection(Section.ANSWER);
         String service = answer.getQuestion().getName().getLabelString(0);
         List<Instance> instances = services.getOrDefault(service, List.of());
-        Set<String> wanted = new HashSet<>();
+        Set<String> expected = new HashSet<>();
         for (Instance each : instances) {
-            wanted.add(type == Type.SRV ? "1 1 " + each.port() + " " + each.target() : each.address());
+            expected.add(type == Type.SRV ? "1 1 " + each.port() + " " + each.target() : each.address());
         }
         Set<String> got = new HashSet<>();
         answers.forEach(record -> got.add(record.rdataToString()));
-        assertThat(wanted).as(about).containsAll(got);
+        assertThat(expected).as(about).containsAll(got);
         assertThat(got).as(about).hasSameSizeAs(answers);
         assertThat(answers)
                 .allSatisfy(record -> assertThat(record.getName())
                         .isEqualTo(answer.getQuestion().getName()));
-        checkSizes(about, answer, type, tcp, length, limit, wanted.size());
+        checkSizes(about, answer, type, tcp, length, limit, expected.size());
         if (type == Type.SRV) {
             checkAddresses(about, answer, instances, tcp);
         }
     }
 
-    private void checkSizes(String about, Message answer, int type, boolean tcp, int length, int limit, int wanted) {
+    private void checkSizes(String about, Message answer, int type, boolean tcp, int length, int limit, int expected) {
         int count = answer.getSection(Section.ANSWER).size();
-        int chosen = type == Type.SRV || addressLimit == 0 ? wanted : Math.min(wanted, addressLimit);
+        int chosen = type == Type.SRV || addressLimit == 0 ? expected : Math.min(expected, addressLimit);
         assertThat(count).as(about).isBetween(1, chosen);
         boolean cut = count < chosen;
         assertThat(answer.getHeader().getFlag(Flags.TC)).as(about).isEqualTo(cut && flagged);
         if (tcp) {
             // Truncated where the next record would not fit.
-            assertThat(count == chosen || length > LONGEST - 300).as(about).isTrue();
+            assertThat(count == chosen || length > MAX_LENGTH - 300).as(about).isTrue();
             return;
         }
         if (limit == 512) {
@@ -170,7 +170,7 @@ final class RandomCatalogTest {
     private void checkAddresses(String about, Message answer, List<Instance> instances, boolean tcp) {
         Set<String> additional = new HashSet<>(TestDns.records(answer, Section.ADDITIONAL));
         Set<String> addresses = new HashSet<>();
-        Set<String> texts = new HashSet<>();
+        Set<String> strings = new HashSet<>();
         List<Record> answers = answer.getSection(Section.ANSWER);
         for (Record record : answers) {
             int port = ((SRVRecord) record).getPort();
@@ -181,10 +181,10 @@ final class RandomCatalogTest {
             addresses.add(instance.target() + " 0 A " + instance.address());
             meta.getOrDefault(instance.node(), Map.of())
                     .forEach((key, value) ->
-                            texts.add(instance.node() + ".node.dc1.consul. 0 TXT " + key + "=" + value));
+                            strings.add(instance.node() + ".node.dc1.consul. 0 TXT " + key + "=" + value));
         }
         Set<String> all = new HashSet<>(addresses);
-        all.addAll(texts);
+        all.addAll(strings);
         boolean whole = metaInAdditional
                 && answers.size() == instances.size()
                 && (tcp && instances.size() < 100 || additional.size() > addresses.size());
@@ -202,11 +202,11 @@ final class RandomCatalogTest {
             for (int i = 0; i < 4200; i++) {
                 dns.catalog.add("a", node, "10.7." + i / 256 + "." + i % 256, 1);
             }
-            Message targets = dns.ask("srv.service.consul", Type.SRV);
+            Message targets = dns.call("srv.service.consul", Type.SRV);
             assertThat(targets.getSection(Section.ANSWER)).hasSize(1024);
             assertThat(targets.getSection(Section.ADDITIONAL)).hasSize(1024);
             assertThat(targets.getHeader().getFlag(Flags.TC)).isTrue();
-            Message addresses = dns.ask("a.service.consul", Type.A);
+            Message addresses = dns.call("a.service.consul", Type.A);
             assertThat(addresses.getSection(Section.ANSWER)).hasSize(4093);
         }
     }
@@ -221,7 +221,7 @@ final class RandomCatalogTest {
             Map<String, Integer> firsts = new TreeMap<>();
             for (int i = 0; i < 1000; i++) {
                 firsts.merge(
-                        TestDns.answers(dns.ask("web.service.consul", Type.A)).getFirst(), 1, Integer::sum);
+                        TestDns.answers(dns.call("web.service.consul", Type.A)).getFirst(), 1, Integer::sum);
             }
             assertThat(firsts).hasSize(5);
             // The expected count is 200, with a standard deviation of 13.

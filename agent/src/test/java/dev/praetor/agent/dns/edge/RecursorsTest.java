@@ -30,7 +30,7 @@ final class RecursorsTest {
     @Test
     void refusesExternalNamesWithoutRecursors() throws Exception {
         try (TestDns dns = TestDns.with("{}")) {
-            Message answer = dns.ask("www.example.org", Type.A);
+            Message answer = dns.call("www.example.org", Type.A);
             assertThat(answer.getRcode()).isEqualTo(Rcode.REFUSED);
             assertThat(answer.getHeader().getFlag(Flags.AA)).isFalse();
             assertThat(answer.getHeader().getFlag(Flags.RA)).isFalse();
@@ -51,11 +51,11 @@ final class RecursorsTest {
                 assertThat(TestDns.answers(answer)).containsExactly("WWW.example.org. 77 A 192.0.2.1");
                 assertThat(answer.getHeader().getFlag(Flags.RA)).isTrue();
             }
-            assertThat(recursor.queries).hasSize(2).allSatisfy(asked -> {
-                assertThat(asked.getHeader().getFlag(Flags.RD)).isTrue();
-                assertThat(asked.getHeader().getFlag(Flags.CD)).isTrue();
-                assertThat(asked.getQuestion().getName()).hasToString("WWW.example.org.");
-                assertThat(asked.getOPT()).isNull();
+            assertThat(recursor.queries).hasSize(2).allSatisfy(requested -> {
+                assertThat(requested.getHeader().getFlag(Flags.RD)).isTrue();
+                assertThat(requested.getHeader().getFlag(Flags.CD)).isTrue();
+                assertThat(requested.getQuestion().getName()).hasToString("WWW.example.org.");
+                assertThat(requested.getOPT()).isNull();
             });
         }
     }
@@ -67,9 +67,9 @@ final class RecursorsTest {
             Message query = TestDns.query("www.example.org", Type.A);
             query.addRecord(new OPTRecord(1400, 0, 0, 0x8000), Section.ADDITIONAL);
             dns.client().overUdp(query.toWire());
-            OPTRecord asked = recursor.queries.getFirst().getOPT();
-            assertThat(asked.getPayloadSize()).isEqualTo(1400);
-            assertThat(asked.getFlags()).isEqualTo(0x8000);
+            OPTRecord requested = recursor.queries.getFirst().getOPT();
+            assertThat(requested.getPayloadSize()).isEqualTo(1400);
+            assertThat(requested.getFlags()).isEqualTo(0x8000);
         }
     }
 
@@ -104,7 +104,7 @@ final class RecursorsTest {
                 FakeRecursor second = new FakeRecursor(FakeRecursor.address("192.0.2.2"));
                 TestDns dns = TestDns.with(config("\"recursor_timeout\":\"100ms\"", silent, second))) {
             assertThat(TestDns.answers(dns.askUdp("www.example.org", Type.A))).hasSize(1);
-            assertThat(TestDns.answers(dns.ask("www.example.org", Type.A))).hasSize(1);
+            assertThat(TestDns.answers(dns.call("www.example.org", Type.A))).hasSize(1);
         }
     }
 
@@ -151,7 +151,7 @@ final class RecursorsTest {
 
     @Test
     void ignoresForgedResponses() throws Exception {
-        FakeRecursor.Behaviour behaviour = (query, tcp) -> {
+        FakeRecursor.Behaviour behavior = (query, tcp) -> {
             Message otherId = FakeRecursor.answer(query, Rcode.NOERROR, "A 192.0.2.66");
             otherId.getHeader().setID(query.getHeader().getID() ^ 1);
             Message otherQuestion =
@@ -163,7 +163,7 @@ final class RecursorsTest {
                     otherQuestion.toWire(),
                     FakeRecursor.answer(query, Rcode.NOERROR, "A 192.0.2.1").toWire());
         };
-        try (FakeRecursor recursor = new FakeRecursor(behaviour);
+        try (FakeRecursor recursor = new FakeRecursor(behavior);
                 TestDns dns = TestDns.with(config("", recursor))) {
             assertThat(answersOf(dns, 3)).containsExactly("192.0.2.1");
         }
@@ -171,63 +171,63 @@ final class RecursorsTest {
 
     @Test
     void abandonsAConnectionAfterAMismatchedResponse() throws Exception {
-        FakeRecursor.Behaviour behaviour = (query, tcp) -> List.of(new byte[20]);
-        try (FakeRecursor wrong = new FakeRecursor(behaviour);
+        FakeRecursor.Behaviour behavior = (query, tcp) -> List.of(new byte[20]);
+        try (FakeRecursor wrong = new FakeRecursor(behavior);
                 FakeRecursor right = new FakeRecursor(FakeRecursor.address("192.0.2.2"));
                 TestDns dns = TestDns.with(config("\"recursor_timeout\":\"1h\"", wrong, right))) {
-            assertThat(TestDns.answers(dns.ask("www.example.org", Type.A))).hasSize(1);
+            assertThat(TestDns.answers(dns.call("www.example.org", Type.A))).hasSize(1);
         }
     }
 
     @Test
     void truncatesAResponseToTheClientLimit() throws Exception {
-        FakeRecursor.Behaviour behaviour = (query, tcp) -> List.of(FakeRecursor.answer(
+        FakeRecursor.Behaviour behavior = (query, tcp) -> List.of(FakeRecursor.answer(
                         query,
                         Rcode.NOERROR,
                         IntStream.range(0, 60).mapToObj(i -> "A 192.0.2." + i).toArray(String[]::new))
                 .toWire());
-        try (FakeRecursor recursor = new FakeRecursor(behaviour);
+        try (FakeRecursor recursor = new FakeRecursor(behavior);
                 TestDns dns = TestDns.with(config("", recursor))) {
             Message cut = dns.askUdp("www.example.org", Type.A);
             assertThat(cut.getHeader().getFlag(Flags.TC)).isTrue();
             assertThat(cut.getSection(Section.ANSWER)).isEmpty();
-            assertThat(dns.ask("www.example.org", Type.A).getSection(Section.ANSWER))
+            assertThat(dns.call("www.example.org", Type.A).getSection(Section.ANSWER))
                     .hasSize(60);
         }
     }
 
     @Test
     void findsTheAddressOfAHostNameInTheCatalog() throws Exception {
-        FakeRecursor.Behaviour behaviour = (query, tcp) -> List.of(FakeRecursor.answer(
+        FakeRecursor.Behaviour behavior = (query, tcp) -> List.of(FakeRecursor.answer(
                         query,
                         Rcode.NOERROR,
                         query.getQuestion().getType() == Type.AAAA ? "AAAA 2001:db8::1" : "A 192.0.2.1")
                 .toWire());
-        try (FakeRecursor recursor = new FakeRecursor(behaviour);
+        try (FakeRecursor recursor = new FakeRecursor(behavior);
                 TestDns dns = TestDns.with(config("\"node_ttl\":\"11s\",\"service_ttl\":{\"web\":\"9s\"}", recursor))) {
             dns.catalog.add("web", dns.catalog.node("alias", "host.example.net"), "", 80);
-            assertThat(TestDns.answers(dns.ask("alias.node.consul", Type.A)))
+            assertThat(TestDns.answers(dns.call("alias.node.consul", Type.A)))
                     .containsExactly(
                             "alias.node.consul. 11 CNAME host.example.net.", "host.example.net. 77 A 192.0.2.1");
-            assertThat(TestDns.answers(dns.ask("web.service.consul", Type.AAAA)))
+            assertThat(TestDns.answers(dns.call("web.service.consul", Type.AAAA)))
                     .containsExactly(
                             "web.service.consul. 9 CNAME host.example.net.",
                             "host.example.net. 9 AAAA 2001:db8:0:0:0:0:0:1");
-            Message targets = dns.ask("web.service.consul", Type.SRV);
+            Message targets = dns.call("web.service.consul", Type.SRV);
             assertThat(TestDns.answers(targets)).containsExactly("web.service.consul. 9 SRV 1 1 80 host.example.net.");
             assertThat(TestDns.records(targets, Section.ADDITIONAL)).containsExactly("host.example.net. 9 A 192.0.2.1");
             assertThat(recursor.queries)
-                    .extracting(asked -> asked.getQuestion().getType())
+                    .extracting(requested -> requested.getQuestion().getType())
                     .containsExactly(Type.A, Type.AAAA, Type.A);
         }
     }
 
     @Test
     void forwardsReverseLookupsOfUnknownAddresses() throws Exception {
-        FakeRecursor.Behaviour behaviour =
+        FakeRecursor.Behaviour behavior =
                 (query, tcp) -> List.of(FakeRecursor.answer(query, Rcode.NOERROR, "PTR host.example.org.")
                         .toWire());
-        try (FakeRecursor recursor = new FakeRecursor(behaviour);
+        try (FakeRecursor recursor = new FakeRecursor(behavior);
                 TestDns dns = TestDns.with(config("", recursor))) {
             dns.catalog.node("alpha", "10.1.0.1");
             assertThat(TestDns.answers(dns.askUdp("1.0.1.10.in-addr.arpa", Type.PTR)))

@@ -81,7 +81,7 @@ final class TestDns implements AutoCloseable {
     }
 
     /** Sends a query over TCP. */
-    Message ask(String name, int type) throws IOException {
+    Message call(String name, int type) throws IOException {
         return new Message(client.overTcp(query(name, type).toWire()));
     }
 

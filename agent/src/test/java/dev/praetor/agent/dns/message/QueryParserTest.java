@@ -18,7 +18,7 @@ final class QueryParserTest {
         return QueryParser.parse(bytes, bytes.length);
     }
 
-    private static int refusal(String hexadecimal) {
+    private static int rejection(String hexadecimal) {
         return ((QueryParser.Refused) parse(hexadecimal)).responseCode();
     }
 
@@ -44,27 +44,27 @@ final class QueryParserTest {
 
     @Test
     void rejectsUnsupportedOpcodesFirst() {
-        assertThat(refusal("1234 0900 0002 0000 0000 0000")).isEqualTo(ResponseCodes.NOT_IMPLEMENTED);
-        assertThat(refusal("1234 2900 0001 0000 0000 0000" + NAME + "0001 0001"))
+        assertThat(rejection("1234 0900 0002 0000 0000 0000")).isEqualTo(ResponseCodes.NOT_IMPLEMENTED);
+        assertThat(rejection("1234 2900 0001 0000 0000 0000" + NAME + "0001 0001"))
                 .isEqualTo(ResponseCodes.NOT_IMPLEMENTED);
     }
 
     @Test
     void rejectsInvalidQuestionAndRecordCounts() {
         String question = NAME + "0001 0001";
-        assertThat(refusal("1234 0100 0000 0000 0000 0000")).isEqualTo(ResponseCodes.FORMAT_ERROR);
-        assertThat(refusal("1234 0100 0002 0000 0000 0000" + question + question))
+        assertThat(rejection("1234 0100 0000 0000 0000 0000")).isEqualTo(ResponseCodes.FORMAT_ERROR);
+        assertThat(rejection("1234 0100 0002 0000 0000 0000" + question + question))
                 .isEqualTo(ResponseCodes.FORMAT_ERROR);
-        assertThat(refusal("1234 0100 0001 0002 0000 0000" + question)).isEqualTo(ResponseCodes.FORMAT_ERROR);
-        assertThat(refusal("1234 0100 0001 0000 0000 0003" + question)).isEqualTo(ResponseCodes.FORMAT_ERROR);
+        assertThat(rejection("1234 0100 0001 0002 0000 0000" + question)).isEqualTo(ResponseCodes.FORMAT_ERROR);
+        assertThat(rejection("1234 0100 0001 0000 0000 0003" + question)).isEqualTo(ResponseCodes.FORMAT_ERROR);
     }
 
     @Test
     void rejectsUnterminatedNames() {
-        assertThat(refusal("1234 0100 0001 0000 0000 0000 c00c 0001 0001")).isEqualTo(ResponseCodes.FORMAT_ERROR);
-        assertThat(refusal("1234 0100 0001 0000 0000 0000 03776562 c00c 0001 0001"))
+        assertThat(rejection("1234 0100 0001 0000 0000 0000 c00c 0001 0001")).isEqualTo(ResponseCodes.FORMAT_ERROR);
+        assertThat(rejection("1234 0100 0001 0000 0000 0000 03776562 c00c 0001 0001"))
                 .isEqualTo(ResponseCodes.FORMAT_ERROR);
-        assertThat(refusal("1234 0100 0001 0000 0000 0000 03776562")).isEqualTo(ResponseCodes.FORMAT_ERROR);
+        assertThat(rejection("1234 0100 0001 0000 0000 0000 03776562")).isEqualTo(ResponseCodes.FORMAT_ERROR);
     }
 
     @Test

@@ -73,7 +73,7 @@ final class TestPage implements AutoCloseable {
     /**
      * @param headers alternating names and values
      */
-    HttpResponse<byte[]> ask(String method, String path, String... headers) throws Exception {
+    HttpResponse<byte[]> call(String method, String path, String... headers) throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + address.getPort() + path))
                 .method(method, HttpRequest.BodyPublishers.noBody());
         if (headers.length > 0) {
@@ -83,7 +83,7 @@ final class TestPage implements AutoCloseable {
     }
 
     HttpResponse<byte[]> get(String path, String... headers) throws Exception {
-        return ask("GET", path, headers);
+        return call("GET", path, headers);
     }
 
     @Override

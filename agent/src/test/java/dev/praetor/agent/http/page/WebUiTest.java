@@ -22,7 +22,7 @@ class WebUiTest {
     private static final String SCRIPT = "/ui/assets/index-Pr4et0r1.js";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private static String text(HttpResponse<byte[]> response) {
         return new String(response.body(), StandardCharsets.UTF_8);
@@ -130,9 +130,9 @@ class WebUiTest {
         try (TestPage page = new TestPage("")) {
             byte[] document = page.get("/ui/").body();
             for (String method : List.of("POST", "PUT", "DELETE", "OPTIONS")) {
-                assertThat(page.ask(method, "/ui/").body()).as(method).isEqualTo(document);
+                assertThat(page.call(method, "/ui/").body()).as(method).isEqualTo(document);
             }
-            HttpResponse<byte[]> head = page.ask("HEAD", "/ui/");
+            HttpResponse<byte[]> head = page.call("HEAD", "/ui/");
             assertThat(head.body()).isEmpty();
             assertThat(header(head, "Content-Length")).isEqualTo(String.valueOf(document.length));
         }
@@ -164,9 +164,9 @@ class WebUiTest {
 
     @Test
     void aCustomUiReplacesTheBundledOne() throws Exception {
-        Files.writeString(folder.resolve("index.html"), "own {{.ContentPath}} {{ other }}");
-        Files.writeString(folder.resolve("robots.txt"), "welcome");
-        try (TestPage page = new TestPage("ui_config { enabled = false dir = \"" + folder + "\" }")) {
+        Files.writeString(directory.resolve("index.html"), "own {{.ContentPath}} {{ other }}");
+        Files.writeString(directory.resolve("robots.txt"), "welcome");
+        try (TestPage page = new TestPage("ui_config { enabled = false dir = \"" + directory + "\" }")) {
             HttpResponse<byte[]> response = page.get("/ui/dc1/services");
             assertThat(text(response)).isEqualTo("own /ui/ {{ other }}");
             assertThat(header(response, "Content-Security-Policy")).isEmpty();
@@ -179,11 +179,11 @@ class WebUiTest {
     void sendsLargeFilesAsTheyAreRead() throws Exception {
         byte[] large = new byte[9 << 20];
         large[large.length - 1] = 1;
-        Files.write(folder.resolve("large"), large);
-        try (TestPage page = new TestPage("ui_config { dir = \"" + folder + "\" }")) {
+        Files.write(directory.resolve("large"), large);
+        try (TestPage page = new TestPage("ui_config { dir = \"" + directory + "\" }")) {
             HttpResponse<byte[]> response = page.get("/ui/large");
             assertThat(response.body()).isEqualTo(large);
-            assertThat(page.ask("HEAD", "/ui/large").statusCode()).isEqualTo(200);
+            assertThat(page.call("HEAD", "/ui/large").statusCode()).isEqualTo(200);
             assertThat(page.get("/ui/large", "If-None-Match", header(response, "ETag"))
                             .statusCode())
                     .isEqualTo(304);
@@ -192,8 +192,8 @@ class WebUiTest {
 
     @Test
     void concatenatesMetricsProviderScripts() throws Exception {
-        Path first = Files.writeString(folder.resolve("a.js"), "a()");
-        Path second = Files.writeString(folder.resolve("b.js"), "b()\n");
+        Path first = Files.writeString(directory.resolve("a.js"), "a()");
+        Path second = Files.writeString(directory.resolve("b.js"), "b()\n");
         String files = "ui_config { metrics_provider_files = [\"%s\", \"%s\"] }".formatted(first, second);
         try (TestPage page = new TestPage(files)) {
             HttpResponse<byte[]> response = page.get("/ui/assets/compiled-metrics-providers.js");

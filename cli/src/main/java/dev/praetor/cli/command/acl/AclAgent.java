@@ -1,6 +1,5 @@
 package dev.praetor.cli.command.acl;
 
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
@@ -8,6 +7,7 @@ import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.IndentedJson;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ public final class AclAgent {
     /** Reads an object, or returns null if it does not exist. */
     public @Nullable Map<String, @Nullable Object> find(Target target, String failure) throws AclFailure {
         try {
-            AgentResponse response = client.get(requests.place(target, terminal));
+            AgentResponse response = client.get(requests.applyScope(target, terminal));
             return response.status() == NOT_FOUND ? null : Fields.object(response.json());
         } catch (ClientException e) {
             throw failed(failure, e);
@@ -68,7 +68,8 @@ public final class AclAgent {
             throws AclFailure {
         try {
             byte[] bytes = method.equals("GET") ? new byte[0] : IndentedJson.inOneLine(body);
-            return client.send(method, requests.place(target, terminal), bytes).json();
+            return client.send(method, requests.applyScope(target, terminal), bytes)
+                    .json();
         } catch (ClientException e) {
             throw failed(failure, e);
         }
@@ -77,7 +78,7 @@ public final class AclAgent {
     /** Sends a request and ignores the response body. */
     public void command(String method, Target target, byte[] body, String failure) throws AclFailure {
         try {
-            client.send(method, requests.place(target, terminal), body).requireSuccess();
+            client.send(method, requests.applyScope(target, terminal), body).requireSuccess();
         } catch (ClientException e) {
             throw failed(failure, e);
         }

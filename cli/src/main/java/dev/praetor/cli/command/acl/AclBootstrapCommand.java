@@ -1,10 +1,10 @@
 package dev.praetor.cli.command.acl;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.DataArgument;
 import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

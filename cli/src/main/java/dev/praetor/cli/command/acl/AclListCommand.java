@@ -1,9 +1,9 @@
 package dev.praetor.cli.command.acl;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Locale;
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExpandedTokenView implements AclView {
 
-    private static final JsonLayout FORM = JsonLayout.ofTexts()
+    private static final JsonLayout FORM = JsonLayout.ofStrings()
             .list("ExpandedPolicies", new PolicyView().form())
             .list("ExpandedRoles", new RoleView().form())
             .with(null, "NamespaceDefaultPolicyIDs", "NamespaceDefaultRoleIDs")

@@ -10,21 +10,21 @@ import org.jspecify.annotations.Nullable;
 /** Formats the grants of a token or role: policies, roles, identities and templated policies. */
 public final class Grants {
 
-    private static final JsonLayout LINK = JsonLayout.ofTexts("ID", "Name");
+    private static final JsonLayout LINK = JsonLayout.ofStrings("ID", "Name");
 
     /** The grant fields in a role's JSON output. */
-    public static final JsonLayout OF_ROLE = JsonLayout.ofTexts()
+    public static final JsonLayout OF_ROLE = JsonLayout.ofStrings()
             .optional("Policies", LINK)
-            .optional("ServiceIdentities", JsonLayout.ofTexts("ServiceName").optional("Datacenters"))
-            .optional("NodeIdentities", JsonLayout.ofTexts("NodeName", "Datacenter"))
+            .optional("ServiceIdentities", JsonLayout.ofStrings("ServiceName").optional("Datacenters"))
+            .optional("NodeIdentities", JsonLayout.ofStrings("NodeName", "Datacenter"))
             .optional(
                     "TemplatedPolicies",
-                    JsonLayout.ofTexts("TemplateName")
-                            .optional("TemplateVariables", JsonLayout.ofTexts("Name"))
+                    JsonLayout.ofStrings("TemplateName")
+                            .optional("TemplateVariables", JsonLayout.ofStrings("Name"))
                             .optional("Datacenters"));
 
     /** The grant fields in a token's JSON output. */
-    public static final JsonLayout OF_TOKEN = JsonLayout.ofTexts()
+    public static final JsonLayout OF_TOKEN = JsonLayout.ofStrings()
             .optional("Policies", LINK)
             .optional("Roles", LINK)
             .and(OF_ROLE);
@@ -86,11 +86,11 @@ public final class Grants {
     /** Returns a templated policy's {@code Name} variable, or an empty string. */
     static String templateVariable(Map<String, @Nullable Object> policy) {
         Map<String, @Nullable Object> variables = Fields.object(policy.get("TemplateVariables"));
-        return Fields.text(JsonLayout.ofTexts("Name").of(variables), "Name");
+        return Fields.text(JsonLayout.ofStrings("Name").of(variables), "Name");
     }
 
     private static String datacenters(Map<String, @Nullable Object> object) {
-        List<String> names = Fields.texts(object, "Datacenters");
+        List<String> names = Fields.strings(object, "Datacenters");
         return names.isEmpty() ? "all" : String.join(", ", names);
     }
 }

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** Formats policies. Lists omit the rules. */
 public final class PolicyView implements AclView {
 
-    private static final JsonLayout START = JsonLayout.ofTexts("ID", "Name", "Description");
+    private static final JsonLayout START = JsonLayout.ofStrings("ID", "Name", "Description");
     private static final JsonLayout END =
-            JsonLayout.ofTexts().with(null, "Datacenters", "Hash").with(0, "CreateIndex", "ModifyIndex");
+            JsonLayout.ofStrings().with(null, "Datacenters", "Hash").with(0, "CreateIndex", "ModifyIndex");
 
     @Override
     public JsonLayout form() {
@@ -41,7 +41,7 @@ public final class PolicyView implements AclView {
 
     private static void rest(LabelledLines lines, Map<String, @Nullable Object> policy, boolean meta) {
         lines.line("Description", Fields.text(policy, "Description"));
-        lines.line("Datacenters", Fields.texts(policy, "Datacenters"));
+        lines.line("Datacenters", Fields.strings(policy, "Datacenters"));
         if (meta) {
             Metadata.withHash(lines, policy);
         }

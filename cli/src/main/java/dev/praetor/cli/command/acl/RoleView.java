@@ -11,7 +11,7 @@ public final class RoleView implements AclView {
 
     @Override
     public JsonLayout form() {
-        return JsonLayout.ofTexts("ID", "Name", "Description")
+        return JsonLayout.ofStrings("ID", "Name", "Description")
                 .and(Grants.OF_ROLE)
                 .with(null, "Hash")
                 .with(0, "CreateIndex", "ModifyIndex");

@@ -3,10 +3,10 @@ package dev.praetor.cli.command.acl;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.hcl.Hcl;
 import dev.praetor.base.hcl.HclException;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.command.DataArgument;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.JsonLayout;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses templated policies from flags and files. */
 public final class TemplatedPolicies {
 
-    private static final JsonLayout VARIABLES = JsonLayout.ofTexts("Name");
+    private static final JsonLayout VARIABLES = JsonLayout.ofStrings("Name");
 
     private TemplatedPolicies() {}
 

@@ -13,7 +13,7 @@ public final class TokenView implements AclView {
 
     private static final String NO_TIME = "0001-01-01T00:00:00Z";
 
-    static final JsonLayout FORM = JsonLayout.ofTexts()
+    static final JsonLayout FORM = JsonLayout.ofStrings()
             .with(0, "CreateIndex", "ModifyIndex")
             .with("", "AccessorID", "SecretID", "Description")
             .and(Grants.OF_TOKEN)

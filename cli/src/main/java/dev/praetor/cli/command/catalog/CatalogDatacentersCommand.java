@@ -1,10 +1,10 @@
 package dev.praetor.cli.command.catalog;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 
 /** {@code catalog datacenters}: lists the known datacenters, nearest first. */

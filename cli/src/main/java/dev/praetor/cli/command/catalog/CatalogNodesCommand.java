@@ -1,14 +1,14 @@
 package dev.praetor.cli.command.catalog;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.Table;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package dev.praetor.cli.command.catalog;
 
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ final class CatalogRequests {
 
     /** Adds the scope and the node metadata filter to a request. */
     Target of(Target request, Map<String, String> nodeMeta, Terminal terminal) {
-        Target target = requests.place(request, terminal);
+        Target target = requests.applyScope(request, terminal);
         nodeMeta.forEach((key, value) -> target.add("node-meta", key + ":" + value));
         return target;
     }

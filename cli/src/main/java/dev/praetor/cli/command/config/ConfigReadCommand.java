@@ -1,14 +1,14 @@
 package dev.praetor.cli.command.config;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.IndentedJson;
+import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.config.EntryKind;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.praetor.base.hcl.HclException;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.base.text.RepeatedKey;
-import dev.praetor.base.text.SavedText;
+import dev.praetor.base.text.TextDecoder;
 import dev.praetor.cli.command.DataArgument;
 import dev.praetor.model.config.EntryDocument;
 import dev.praetor.model.config.entry.ConfigEntry;
@@ -29,7 +29,7 @@ final class EntryFile {
     static ConfigEntry read(String name, InputStream in) throws IOException {
         byte[] text;
         try {
-            text = SavedText.utf8(DataArgument.read(name.equals("-") ? name : "@" + name, in));
+            text = TextDecoder.utf8(DataArgument.read(name.equals("-") ? name : "@" + name, in));
         } catch (IOException unreadable) {
             throw new IOException("Failed to load data: " + unreadable.getMessage(), unreadable);
         }

@@ -1,11 +1,11 @@
 package dev.praetor.cli.command.debug;
 
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.format.IndentedJson;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -30,7 +30,7 @@ final class Capture {
 
     private static final DateTimeFormatter DISPLAY_TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSSSSS xx zzz", Locale.ROOT);
-    static final DateTimeFormatter FOLDER = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ssXX", Locale.ROOT);
+    static final DateTimeFormatter DIRECTORY = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ssXX", Locale.ROOT);
 
     /** The final part of the capture, in which no new profile starts and the log and metrics streams can finish. */
     private static final Duration GRACE = Duration.ofSeconds(1);
@@ -40,17 +40,17 @@ final class Capture {
 
     private final CapturePlan plan;
     private final ConsulClient agent;
-    private final CaptureDirectory folder;
+    private final CaptureDirectory directory;
     private final Terminal terminal;
     private final CaptureClock pace;
     private final List<CompletableFuture<String>> streams = new ArrayList<>();
     private final List<CompletableFuture<String>> profiles = new ArrayList<>();
     private final CompletableFuture<String> failure = new CompletableFuture<>();
 
-    Capture(CapturePlan plan, ConsulClient agent, CaptureDirectory folder, Terminal terminal, CaptureClock pace) {
+    Capture(CapturePlan plan, ConsulClient agent, CaptureDirectory directory, Terminal terminal, CaptureClock pace) {
         this.plan = plan;
         this.agent = agent;
-        this.folder = folder;
+        this.directory = directory;
         this.terminal = terminal;
         this.pace = pace;
     }
@@ -58,7 +58,7 @@ final class Capture {
     /** Writes the data that is captured once. If a request fails, its file contains {@code null}. */
     void writeStatic() throws IOException {
         List<String> errors = new ArrayList<>();
-        folder.write("index.json", plan.index());
+        directory.write("index.json", plan.index());
         document("host", "/v1/agent/host", errors);
         document("agent", "/v1/agent/self", errors);
         document("members", "/v1/agent/members?wan=1", errors);
@@ -79,7 +79,7 @@ final class Capture {
         } catch (ClientException e) {
             errors.add(String.valueOf(e.getMessage()));
         }
-        folder.write(target + ".json", IndentedJson.write(tree, "\t"));
+        directory.write(target + ".json", IndentedJson.write(tree, "\t"));
     }
 
     /**
@@ -137,7 +137,7 @@ final class Capture {
         CompletableFuture<String> result = new CompletableFuture<>();
         streams.add(result);
         Thread.ofVirtual().name(name).start(() -> {
-            AppendingStream sink = new AppendingStream(folder, file);
+            AppendingStream sink = new AppendingStream(directory, file);
             try {
                 byte[] rest = agent.get(target(path), sink).requireSuccess().body();
                 sink.write(rest, 0, rest.length);
@@ -163,7 +163,7 @@ final class Capture {
     /** Captures one interval's heap and thread profiles. Returns false on failure. */
     private boolean interval(int count) {
         if (plan.has("pprof")) {
-            String at = FOLDER.format(pace.now().atZone(ZoneId.systemDefault()));
+            String at = DIRECTORY.format(pace.now().atZone(ZoneId.systemDefault()));
             for (String each : new String[] {"heap", "goroutine"}) {
                 String text = fetch(each + " profile", each, at + "/" + each + ".prof");
                 if (!text.isEmpty()) {
@@ -180,7 +180,7 @@ final class Capture {
     private String fetch(String name, String path, String file) {
         try {
             AgentResponse response = agent.get(target("/debug/pprof/" + path)).requireSuccess();
-            folder.write(file, response.body());
+            directory.write(file, response.body());
             return "";
         } catch (ClientException | IOException e) {
             return "failed to collect " + name + ": " + e.getMessage();
@@ -192,7 +192,7 @@ final class Capture {
         try {
             Object configuration =
                     agent.get(target("/v1/operator/raft/configuration")).json();
-            folder.write(
+            directory.write(
                     "listpeers.json", RaftPeerTable.table(configuration).strip().getBytes(StandardCharsets.UTF_8));
         } catch (ClientException e) {
             terminal.error()
@@ -218,11 +218,11 @@ final class Capture {
     /** Appends to a file in the capture directory. */
     private static final class AppendingStream extends OutputStream {
 
-        private final CaptureDirectory folder;
+        private final CaptureDirectory directory;
         private final String file;
 
-        AppendingStream(CaptureDirectory folder, String file) {
-            this.folder = folder;
+        AppendingStream(CaptureDirectory directory, String file) {
+            this.directory = directory;
             this.file = file;
         }
 
@@ -234,7 +234,7 @@ final class Capture {
         @Override
         public void write(byte @Nullable [] bytes, int offset, int length) throws IOException {
             if (bytes != null && length > 0) {
-                folder.append(file, bytes, offset, length);
+                directory.append(file, bytes, offset, length);
             }
         }
     }

@@ -1,19 +1,19 @@
 package dev.praetor.cli.command.debug;
 
 import dev.praetor.base.go.GoDuration;
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.flag.FlagException;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.Help;
 import dev.praetor.cli.process.Interruption;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ public final class DebugCommand implements Command {
         try {
             rest = flags.parse(arguments);
         } catch (FlagException e) {
-            e.tell(flags, terminal.error());
+            e.print(flags, terminal.error());
             terminal.error().println("==> Error parsing flags: " + e.getMessage());
             return 1;
         }
@@ -114,7 +114,7 @@ public final class DebugCommand implements Command {
     private Path directory() {
         return Path.of(
                 output.get().isEmpty()
-                        ? "consul-debug-" + Capture.FOLDER.format(pace.now().atZone(ZoneId.systemDefault()))
+                        ? "consul-debug-" + Capture.DIRECTORY.format(pace.now().atZone(ZoneId.systemDefault()))
                         : output.get());
     }
 

@@ -1,8 +1,6 @@
 package dev.praetor.cli.command.exec;
 
 import dev.praetor.base.json.JsonText;
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
@@ -10,6 +8,7 @@ import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.AgentName;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.NodeFilter;
 import dev.praetor.cli.command.RenewedSession;
 import dev.praetor.cli.flag.FlagSet;
@@ -17,6 +16,7 @@ import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.Help;
 import dev.praetor.cli.process.Interruption;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -101,7 +101,7 @@ public final class ExecCommand implements Command {
 
     private int runJob(ConsulClient agent, JobSpec job, Terminal terminal) throws ClientException {
         CompletableFuture<String> interruption = Interruption.of(terminal);
-        UnaryOperator<Target> place = target -> scope.place(target, terminal);
+        UnaryOperator<Target> place = target -> scope.applyScope(target, terminal);
         try (RenewedSession session = session(agent, place)) {
             progress(terminal, "Created remote execution session: " + session.id());
             JobKeys keys = new JobKeys(agent, place, prefix.get(), session.id());

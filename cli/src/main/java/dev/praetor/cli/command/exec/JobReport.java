@@ -1,6 +1,6 @@
 package dev.praetor.cli.command.exec;
 
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.terminal.Terminal;
 
 /** Prints and counts the responses of nodes as they arrive. Confined to the command's thread. */
 final class JobReport {

@@ -13,9 +13,9 @@ import java.util.List;
  * @param command a shell command line, or empty
  * @param arguments a program and its arguments
  * @param script the contents of a script
- * @param patience how long the caller waits between responses
+ * @param timeout how long the caller waits between responses
  */
-record JobSpec(String command, List<String> arguments, byte[] script, Duration patience) {
+record JobSpec(String command, List<String> arguments, byte[] script, Duration timeout) {
 
     boolean isEmpty() {
         return command.isEmpty() && arguments.isEmpty() && script.length == 0;
@@ -43,7 +43,7 @@ record JobSpec(String command, List<String> arguments, byte[] script, Duration p
                     .append("\",");
         }
         return out.append("\"Wait\":")
-                .append(patience.toNanos())
+                .append(timeout.toNanos())
                 .append('}')
                 .toString()
                 .getBytes(StandardCharsets.UTF_8);

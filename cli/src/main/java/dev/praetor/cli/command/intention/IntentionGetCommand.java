@@ -2,16 +2,16 @@ package dev.praetor.cli.command.intention;
 
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.GoTimeText;
 import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.cli.format.Table;
+import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.config.intention.IntentionPermission;
 import dev.praetor.model.config.intention.IntentionPermissionCodec;
 import dev.praetor.model.intention.Intention;

@@ -3,7 +3,7 @@ package dev.praetor.cli.command.intention;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.base.text.RepeatedKey;
-import dev.praetor.base.text.SavedText;
+import dev.praetor.base.text.TextDecoder;
 import dev.praetor.cli.command.DataArgument;
 import dev.praetor.model.config.EntryDocument;
 import dev.praetor.model.intention.Intention;
@@ -72,7 +72,7 @@ final class IntentionInput {
         for (String name : names) {
             Intention intention = read(
                     name.equals("-")
-                            ? SavedText.utf8(DataArgument.read(name, in))
+                            ? TextDecoder.utf8(DataArgument.read(name, in))
                             : DataArgument.textOfFile(name).getBytes(StandardCharsets.UTF_8));
             if (intention.permissions() != null && !intention.permissions().isEmpty()) {
                 throw new IOException("cannot create L7 intention from file \"" + name

@@ -1,8 +1,8 @@
 package dev.praetor.cli.command.intention;
 
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.ScopedRequests;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ record IntentionSelector(List<String> names) {
     /** Builds the request target for reading, writing or deleting this intention. */
     Target target(ScopedRequests requests, Terminal terminal) {
         return names.size() == 1
-                ? requests.place(new Target(ALL + "/", names.getFirst()), terminal)
+                ? requests.applyScope(new Target(ALL + "/", names.getFirst()), terminal)
                 : requests.target(ALL + "/exact", terminal)
                         .with("source", names.getFirst())
                         .with("destination", names.getLast());

@@ -1,6 +1,6 @@
 package dev.praetor.cli.command.kv;
 
-import dev.praetor.base.text.SavedText;
+import dev.praetor.base.text.TextDecoder;
 import java.nio.charset.StandardCharsets;
 
 /** Normalizes user-supplied base64, which may have a byte-order mark, line breaks or missing {@code =} padding. */
@@ -13,7 +13,7 @@ final class Base64Argument {
      * right offset.
      */
     static String text(byte[] data) {
-        String text = new String(SavedText.withoutMark(data), StandardCharsets.UTF_8).stripTrailing();
+        String text = new String(TextDecoder.withoutMark(data), StandardCharsets.UTF_8).stripTrailing();
         if (text.endsWith("=")) {
             return text;
         }

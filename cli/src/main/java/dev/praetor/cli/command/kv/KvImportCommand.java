@@ -2,16 +2,16 @@ package dev.praetor.cli.command.kv;
 
 import dev.praetor.base.go.GoBase64;
 import dev.praetor.base.json.JsonSyntaxException;
-import dev.praetor.base.text.SavedText;
+import dev.praetor.base.text.TextDecoder;
 import dev.praetor.base.text.TextException;
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.DataArgument;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ public final class KvImportCommand implements Command {
         }
         List<Value> values;
         try {
-            values = values(ExportedEntry.parse(SavedText.utf8(data)));
+            values = values(ExportedEntry.parse(TextDecoder.utf8(data)));
         } catch (TextException e) {
             return fail(terminal, "Cannot unmarshal data: " + e.text());
         } catch (JsonSyntaxException e) {

@@ -1,20 +1,20 @@
 package dev.praetor.cli.command.lock;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.command.AgentName;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.GoPath;
 import dev.praetor.cli.format.Help;
-import dev.praetor.cli.process.ChildProgram;
+import dev.praetor.cli.process.CommandProcess;
 import dev.praetor.cli.process.Interruption;
 import dev.praetor.cli.process.SignalForwarder;
+import dev.praetor.cli.terminal.Terminal;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -84,7 +84,7 @@ public final class LockCommand implements Command {
             return 1;
         }
         return guard(
-                new LockStore(agent, target -> scope.place(target, terminal)),
+                new LockStore(agent, target -> scope.applyScope(target, terminal)),
                 rest,
                 new LockProgress(terminal, verbose.get()));
     }
@@ -97,12 +97,12 @@ public final class LockCommand implements Command {
         }
         CompletableFuture<String> interruption = Interruption.of(steps.terminal());
         SignalForwarder signals = SignalForwarder.of(steps.terminal(), interruption);
-        steps.say("Attempting lock acquisition");
+        steps.print("Attempting lock acquisition");
         if (!acquire(lock, interruption, steps.terminal())) {
             return 1;
         }
-        ChildProgram.Input input = passInput.get() ? new ChildProgram.Input.Own() : new ChildProgram.Input.None();
-        int code = new GuardedProgram(lock, interruption, signals, steps).run(child, shell.get(), input);
+        CommandProcess.Input input = passInput.get() ? new CommandProcess.Input.Own() : new CommandProcess.Input.None();
+        int code = new LockedProcess(lock, interruption, signals, steps).run(child, shell.get(), input);
         if (!cleanUp(lock, steps)) {
             return 1;
         }
@@ -132,10 +132,10 @@ public final class LockCommand implements Command {
         LockSettings settings = new LockSettings(session, time, monitorRetry.get());
         if (limit.get() == 1) {
             String key = GoPath.join(prefix, ".lock");
-            steps.say("Setting up lock at path: " + key);
+            steps.print("Setting up lock at path: " + key);
             return new Mutex(store, key, settings);
         }
-        steps.say("Setting up semaphore (limit " + limit.get() + ") at prefix: " + prefix);
+        steps.print("Setting up semaphore (limit " + limit.get() + ") at prefix: " + prefix);
         if (prefix.isEmpty()) {
             steps.terminal().error().println("Lock setup failed: missing prefix");
             return null;
@@ -188,7 +188,7 @@ public final class LockCommand implements Command {
             return false;
         }
         try {
-            steps.say(lock.destroy() ? "Cleanup succeeded" : "Cleanup aborted, lock in use");
+            steps.print(lock.destroy() ? "Cleanup succeeded" : "Cleanup aborted, lock in use");
             return true;
         } catch (LockException e) {
             steps.terminal().error().println("Lock cleanup failed: " + e.getMessage());

@@ -11,11 +11,11 @@ import java.time.Duration;
  */
 record LockSettings(String sessionName, Duration timeout, long monitorRetries) {
 
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(15);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(15);
 
     /** Returns the wait time for the next blocking query, which is negative once the timeout has passed. */
     Duration remaining(long startedAt) {
-        return timeout.isZero() ? LONGEST_WAIT : timeout.minusNanos(System.nanoTime() - startedAt);
+        return timeout.isZero() ? MAX_WAIT : timeout.minusNanos(System.nanoTime() - startedAt);
     }
 
     /** Formats a duration for the {@code wait} query parameter. */

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  */
 final class AwsBearerToken {
 
-    static final String ASKS_WHO = "Action=GetCallerIdentity&Version=2011-06-15";
+    static final String CALLER_IDENTITY_ACTION = "Action=GetCallerIdentity&Version=2011-06-15";
 
     private static final String ENTITY = "X-Consul-Iam-Getentity-";
 
@@ -45,21 +45,22 @@ final class AwsBearerToken {
         Map<String, String> extraHeaders = new TreeMap<>(serverIdHeader);
         extraHeaders.put(ENTITY + "Method", "POST");
         extraHeaders.put(ENTITY + "Url", url.toString());
-        extraHeaders.put(ENTITY + "Body", entity.question());
+        extraHeaders.put(ENTITY + "Body", entity.request());
         extraHeaders.put(
                 ENTITY + "Headers",
                 new String(
-                        json(signer.headers(url, "iam", entity.region(), entity.question(), serverIdHeader)),
+                        json(signer.headers(url, "iam", entity.region(), entity.request(), serverIdHeader)),
                         StandardCharsets.UTF_8));
         return sign(extraHeaders);
     }
 
     private String sign(Map<String, String> extraHeaders) {
-        Map<String, String> headers = signer.headers(region.endpoint(), "sts", region.name(), ASKS_WHO, extraHeaders);
+        Map<String, String> headers =
+                signer.headers(region.endpoint(), "sts", region.name(), CALLER_IDENTITY_ACTION, extraHeaders);
         Map<String, String> token = new TreeMap<>();
         token.put("iam_http_request_method", "POST");
         token.put("iam_request_url", base64(region.endpoint().toString().getBytes(StandardCharsets.UTF_8)));
-        token.put("iam_request_body", base64(ASKS_WHO.getBytes(StandardCharsets.UTF_8)));
+        token.put("iam_request_body", base64(CALLER_IDENTITY_ACTION.getBytes(StandardCharsets.UTF_8)));
         token.put("iam_request_headers", base64(json(headers)));
         return new String(IndentedJson.inOneLine(token), StandardCharsets.UTF_8);
     }

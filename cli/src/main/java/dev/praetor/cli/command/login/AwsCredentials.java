@@ -1,6 +1,6 @@
 package dev.praetor.cli.command.login;
 
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
 
@@ -12,7 +12,7 @@ import java.util.Map;
 record AwsCredentials(String id, String secret, String sessionToken) {
 
     /** Loads credentials from environment variables, falling back to the shared AWS credentials and config files. */
-    static AwsCredentials ofSurroundings(Terminal terminal) throws LoginException {
+    static AwsCredentials fromEnvironment(Terminal terminal) throws LoginException {
         AwsCredentials keys = new AwsCredentials(
                 terminal.variable("AWS_ACCESS_KEY_ID"),
                 terminal.variable("AWS_SECRET_ACCESS_KEY"),

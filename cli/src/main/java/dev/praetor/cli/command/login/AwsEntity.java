@@ -9,11 +9,11 @@ import java.nio.charset.StandardCharsets;
 /**
  * The IAM request for the user or role that owns a set of credentials.
  *
- * @param question the request body
+ * @param request the request body
  * @param region the region to sign the request for
  * @param endpoint the IAM endpoint
  */
-record AwsEntity(String question, String region, URI endpoint) {
+record AwsEntity(String request, String region, URI endpoint) {
 
     /**
      * Builds the request for a caller's ARN.
@@ -28,15 +28,15 @@ record AwsEntity(String question, String region, URI endpoint) {
             throw new LoginException("Error with aws-iam auth method: " + unknown.text());
         }
         String name = URLEncoder.encode(owner.name(), StandardCharsets.UTF_8);
-        String question = owner.isUser() ? "Action=GetUser&UserName=" + name : "Action=GetRole&RoleName=" + name;
+        String request = owner.isUser() ? "Action=GetUser&UserName=" + name : "Action=GetRole&RoleName=" + name;
         return switch (owner.partition()) {
-            case "aws-cn" -> at(question, "cn-north-1", "https://iam.cn-north-1.amazonaws.com.cn/");
-            case "aws-us-gov" -> at(question, "us-gov-west-1", "https://iam.us-gov.amazonaws.com/");
-            default -> at(question, "us-east-1", "https://iam.amazonaws.com/");
+            case "aws-cn" -> at(request, "cn-north-1", "https://iam.cn-north-1.amazonaws.com.cn/");
+            case "aws-us-gov" -> at(request, "us-gov-west-1", "https://iam.us-gov.amazonaws.com/");
+            default -> at(request, "us-east-1", "https://iam.amazonaws.com/");
         };
     }
 
-    private static AwsEntity at(String question, String region, String endpoint) {
-        return new AwsEntity(question + "&Version=2010-05-08", region, URI.create(endpoint));
+    private static AwsEntity at(String request, String region, String endpoint) {
+        return new AwsEntity(request + "&Version=2010-05-08", region, URI.create(endpoint));
     }
 }

@@ -1,9 +1,9 @@
 package dev.praetor.cli.command.login;
 
-import dev.praetor.base.tls.SystemAuthorities;
-import dev.praetor.cli.Terminal;
+import dev.praetor.base.tls.SystemCas;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.terminal.Terminal;
 import java.time.Instant;
 
 /** The flags for building a bearer token from AWS credentials. */
@@ -11,7 +11,7 @@ final class AwsFlags {
 
     private static final String ONLY = " [aws-iam only]";
 
-    private final Setting<Boolean> makesToken;
+    private final Setting<Boolean> createsToken;
     private final Setting<Boolean> includesEntity;
     private final Setting<String> endpoint;
     private final Setting<String> region;
@@ -21,7 +21,7 @@ final class AwsFlags {
     private final Setting<String> sessionToken;
 
     AwsFlags(FlagSet flags) {
-        makesToken = flags.bool(
+        createsToken = flags.bool(
                 "aws-auto-bearer-token",
                 "Construct a bearer token and login to the AWS IAM auth method. This requires AWS credentials. AWS"
                         + " credentials are automatically discovered from standard sources supported by the Go SDK for"
@@ -58,8 +58,8 @@ final class AwsFlags {
                         + ONLY);
     }
 
-    boolean makesToken() {
-        return makesToken.get();
+    boolean createsToken() {
+        return createsToken.get();
     }
 
     /**
@@ -68,7 +68,7 @@ final class AwsFlags {
      * @param hasFile whether {@code -bearer-token-file} is set
      */
     void check(boolean hasFile) throws LoginException {
-        if (!makesToken.get()) {
+        if (!createsToken.get()) {
             if (isAnyGiven()) {
                 throw new LoginException("Missing '-aws-auto-bearer-token' flag");
             }
@@ -102,14 +102,13 @@ final class AwsFlags {
     /** Builds the bearer token. */
     String token(Terminal terminal) throws LoginException {
         AwsCredentials keys = keyId.get().isEmpty()
-                ? AwsCredentials.ofSurroundings(terminal)
+                ? AwsCredentials.fromEnvironment(terminal)
                 : new AwsCredentials(keyId.get(), secretKey.get(), sessionToken.get());
         AwsRegion place = AwsRegion.of(region.get(), endpoint.get(), terminal);
         AwsSigner signer = new AwsSigner(keys, Instant.now());
         AwsBearerToken token = new AwsBearerToken(signer, place, serverId.get());
         return includesEntity.get()
-                ? token.signWith(
-                        AwsEntity.of(AwsIdentity.arn(signer, place, SystemAuthorities.of(terminal.environment()))))
+                ? token.signWith(AwsEntity.of(AwsIdentity.arn(signer, place, SystemCas.of(terminal.environment()))))
                 : token.sign();
     }
 }

@@ -2,7 +2,7 @@ package dev.praetor.cli.command.login;
 
 import dev.praetor.base.go.GoHosts;
 import dev.praetor.base.tls.ServerTrust;
-import dev.praetor.base.tls.SystemAuthorities;
+import dev.praetor.base.tls.SystemCas;
 import dev.praetor.base.tls.TlsContexts;
 import dev.praetor.base.tls.TlsException;
 import java.io.IOException;
@@ -25,12 +25,12 @@ final class AwsIdentity {
     private AwsIdentity() {}
 
     /** Returns the ARN of the credentials' owner. */
-    static String arn(AwsSigner signer, AwsRegion region, SystemAuthorities authorities) throws LoginException {
-        Map<String, String> headers =
-                signer.headers(region.endpoint(), "sts", region.name(), AwsBearerToken.ASKS_WHO, Map.of());
+    static String arn(AwsSigner signer, AwsRegion region, SystemCas cas) throws LoginException {
+        Map<String, String> headers = signer.headers(
+                region.endpoint(), "sts", region.name(), AwsBearerToken.CALLER_IDENTITY_ACTION, Map.of());
         HttpRequest.Builder request = HttpRequest.newBuilder(region.endpoint())
                 .timeout(TIMEOUT)
-                .POST(HttpRequest.BodyPublishers.ofString(AwsBearerToken.ASKS_WHO));
+                .POST(HttpRequest.BodyPublishers.ofString(AwsBearerToken.CALLER_IDENTITY_ACTION));
         headers.forEach((name, value) -> {
             // HttpClient sets this header itself, to the same value.
             if (!name.equals("Content-Length")) {
@@ -41,14 +41,14 @@ final class AwsIdentity {
         String text;
         try {
             // HttpClient resolves the host itself.
-            GoHosts.refuseNumber(region.endpoint().getHost());
+            GoHosts.rejectNumber(region.endpoint().getHost());
         } catch (UnknownHostException unknown) {
             throw failure(region, String.valueOf(unknown.getMessage()));
         }
         try (HttpClient client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(TIMEOUT)
-                .sslContext(TlsContexts.with(null, ServerTrust.of(authorities.loadWithJdk())))
+                .sslContext(TlsContexts.with(null, ServerTrust.of(cas.loadWithJdk())))
                 .build()) {
             response = client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
             try (InputStream body = response.body()) {

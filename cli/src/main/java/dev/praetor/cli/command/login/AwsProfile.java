@@ -1,7 +1,7 @@
 package dev.praetor.cli.command.login;
 
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.command.DataArgument;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Locale;
@@ -50,7 +50,7 @@ final class AwsProfile {
     /** Skips comments, and the nested settings that are indented below a line such as {@code s3 =}. */
     private static Map<String, String> parse(String file, Predicate<String> isWanted) {
         Map<String, String> settings = new HashMap<>();
-        boolean wanted = false;
+        boolean expected = false;
         int parentIndent = Integer.MAX_VALUE;
         for (String line : file.lines().toList()) {
             String text = COMMENT.split(line, 2)[0].strip();
@@ -58,9 +58,9 @@ final class AwsProfile {
             Matcher section = SECTION.matcher(line.strip());
             Matcher setting = SETTING.matcher(text);
             if (section.matches()) {
-                wanted = isWanted.test(section.group(1).strip());
+                expected = isWanted.test(section.group(1).strip());
                 parentIndent = Integer.MAX_VALUE;
-            } else if (wanted && indent <= parentIndent && setting.matches()) {
+            } else if (expected && indent <= parentIndent && setting.matches()) {
                 String value = setting.group(2).strip();
                 settings.put(setting.group(1).strip().toLowerCase(Locale.ROOT), value);
                 parentIndent = value.isEmpty() ? indent : Integer.MAX_VALUE;

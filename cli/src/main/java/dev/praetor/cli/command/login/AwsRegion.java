@@ -1,6 +1,6 @@
 package dev.praetor.cli.command.login;
 
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.terminal.Terminal;
 import java.net.URI;
 import java.net.URISyntaxException;
 

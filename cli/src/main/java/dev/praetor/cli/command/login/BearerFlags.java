@@ -1,9 +1,9 @@
 package dev.praetor.cli.command.login;
 
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.command.DataArgument;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 
 /** The flags that select the login credential: a bearer token file or AWS credentials. */
@@ -25,7 +25,7 @@ final class BearerFlags {
     /** Returns the bearer token to present to the auth method. */
     String read(Terminal terminal) throws LoginException {
         aws.check(!file.get().isEmpty());
-        if (aws.makesToken()) {
+        if (aws.createsToken()) {
             return aws.token(terminal);
         }
         if (file.get().isEmpty()) {

@@ -1,14 +1,14 @@
 package dev.praetor.cli.command.login;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.IndentedJson;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class LoginCommand implements Command {
     private void login(String credential, Terminal terminal) throws LoginException {
         ConsulClient client;
         try {
-            client = requests.connectAsNobody(terminal);
+            client = requests.connectAnonymously(terminal);
         } catch (ClientException e) {
             throw new LoginException("Error connecting to Consul agent: " + e.getMessage());
         }

@@ -1,17 +1,17 @@
 package dev.praetor.cli.command.operator;
 
 import dev.praetor.base.go.GoQuote;
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.cli.format.SplitClusterWarning;
+import dev.praetor.cli.terminal.Terminal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +104,7 @@ public final class AutopilotStateCommand implements Command {
                     .append(shown(server, line[1]))
                     .append('\n');
         }
-        List<String> missing = Fields.texts(server, "MissingFeatures");
+        List<String> missing = Fields.strings(server, "MissingFeatures");
         if (!missing.isEmpty()) {
             out.append("      Needs Upgrade:   missing features ")
                     .append(String.join(", ", missing))

@@ -5,7 +5,7 @@ import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
 

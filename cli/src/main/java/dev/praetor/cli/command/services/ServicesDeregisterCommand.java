@@ -1,14 +1,14 @@
 package dev.praetor.cli.command.services;
 
 import dev.praetor.agent.config.ConfigException;
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -91,7 +91,9 @@ public final class ServicesDeregisterCommand implements Command {
                 continue;
             }
             try {
-                agent.put(requests.place(new Target("/v1/agent/service/deregister/", serviceId), terminal), new byte[0])
+                agent.put(
+                                requests.applyScope(new Target("/v1/agent/service/deregister/", serviceId), terminal),
+                                new byte[0])
                         .requireSuccess();
             } catch (ClientException e) {
                 terminal.error().println("Error deregistering service \"" + name + "\": " + e.getMessage());

@@ -1,8 +1,8 @@
 package dev.praetor.cli.command.snapshot;
 
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.flag.FlagException;
 import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ final class FileArgument {
         try {
             return of(flags.parse(arguments), terminal);
         } catch (FlagException wrong) {
-            wrong.tell(flags, terminal.error());
+            wrong.print(flags, terminal.error());
             terminal.error().println(wrong.getMessage());
             return null;
         }

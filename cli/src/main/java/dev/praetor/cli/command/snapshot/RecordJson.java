@@ -2,15 +2,15 @@ package dev.praetor.cli.command.snapshot;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.catalog.CoordinateCodec;
+import dev.praetor.model.catalog.RegisterRequestCodec;
 import dev.praetor.model.kv.DirEntryCodec;
-import dev.praetor.model.request.RegisterRequestCodec;
 import dev.praetor.model.session.SessionCodec;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
-import dev.praetor.state.snapshot.RecordType;
-import dev.praetor.state.snapshot.StateException;
+import dev.praetor.state.snapshot.format.RecordType;
+import dev.praetor.state.snapshot.format.StateException;
 
 /**
  * Writes a snapshot record as JSON. Known types use their HTTP API representation. Other types use the stored field

@@ -1,7 +1,7 @@
 package dev.praetor.cli.command.snapshot;
 
-import dev.praetor.state.snapshot.RecordType;
-import dev.praetor.state.snapshot.StateException;
+import dev.praetor.state.snapshot.format.RecordType;
+import dev.praetor.state.snapshot.format.StateException;
 import java.util.Map;
 
 /** The record type names that Consul's commands print, including types that never appear in a snapshot. */

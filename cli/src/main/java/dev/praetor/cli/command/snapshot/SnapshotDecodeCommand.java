@@ -1,9 +1,9 @@
 package dev.praetor.cli.command.snapshot;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.snapshot.SnapshotMetaCodec;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.state.snapshot.StateStream;

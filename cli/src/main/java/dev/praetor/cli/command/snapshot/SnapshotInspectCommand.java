@@ -1,10 +1,10 @@
 package dev.praetor.cli.command.snapshot;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

@@ -90,18 +90,18 @@ final class UnverifiedFile extends OutputStream {
 
     /** Renames the file to its target. */
     void keep() throws IOException {
-        String wanted = "rename " + target + ".unverified " + target + ": ";
+        String expected = "rename " + target + ".unverified " + target + ": ";
         if (target.isEmpty()) {
-            throw new IOException(wanted + "no such file or directory");
+            throw new IOException(expected + "no such file or directory");
         }
         Path file = Path.of(target);
         if (Files.isDirectory(file)) {
-            throw new IOException(wanted + "file exists");
+            throw new IOException(expected + "file exists");
         }
         try {
             Files.move(Path.of(name), file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (FileSystemException cause) {
-            throw new IOException(wanted + FileErrors.reason(cause), cause);
+            throw new IOException(expected + FileErrors.reason(cause), cause);
         }
     }
 

@@ -4,12 +4,12 @@ import dev.praetor.base.tls.CertificateAuthority;
 import dev.praetor.base.tls.CertificateContentBuilder;
 import dev.praetor.base.tls.PemText;
 import dev.praetor.base.tls.TlsException;
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.CommandSetup;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
 import java.math.BigInteger;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +49,7 @@ public final class TlsCaCreateCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parseInsistently(arguments, own, terminal) == null) {
+        if (CommandSetup.parseOrThrow(arguments, own, terminal) == null) {
             return 1;
         }
         String certificateFile = domain.get() + "-agent-ca.pem";

@@ -7,12 +7,12 @@ import dev.praetor.base.tls.CertificateContent;
 import dev.praetor.base.tls.CertificateContentBuilder;
 import dev.praetor.base.tls.PemText;
 import dev.praetor.base.tls.TlsException;
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.CommandSetup;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
 import java.net.InetAddress;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
@@ -53,7 +53,7 @@ public final class TlsCertCreateCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parseInsistently(arguments, own, terminal) == null) {
+        if (CommandSetup.parseOrThrow(arguments, own, terminal) == null) {
             return 1;
         }
         CertificateKind kind = kind();
@@ -112,9 +112,9 @@ public final class TlsCertCreateCommand implements Command {
         } catch (TlsException e) {
             throw new TlsException("failed to create certificate: " + e.getMessage(), e);
         }
-        String refusal = files.refusal(certificate);
-        if (refusal != null) {
-            throw new TlsException(refusal);
+        String rejection = files.rejection(certificate);
+        if (rejection != null) {
+            throw new TlsException(rejection);
         }
         NewFiles.writeCertificate(start + ".pem", PemText.of(certificate));
         terminal.out().println("==> Saved " + start + ".pem");

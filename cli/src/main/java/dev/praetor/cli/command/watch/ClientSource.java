@@ -4,22 +4,22 @@ import dev.praetor.agent.watch.WatchPlan;
 import dev.praetor.agent.watch.WatchQuery;
 import dev.praetor.agent.watch.WatchResponse;
 import dev.praetor.agent.watch.WatchSource;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 
 /** Runs a watch's queries against an agent's HTTP API. */
 record ClientSource(ConsulClient agent, ScopeFlags scope, Terminal terminal) implements WatchSource {
 
     @Override
-    public WatchResponse ask(WatchPlan plan, String last) throws IOException {
-        WatchQuery question = plan.question();
-        Target target = new Target(question.path());
-        question.parameters().forEach(each -> target.add(each.name(), each.value()));
+    public WatchResponse call(WatchPlan plan, String last) throws IOException {
+        WatchQuery request = plan.request();
+        Target target = new Target(request.path());
+        request.parameters().forEach(each -> target.add(each.name(), each.value()));
         if (!last.isEmpty()) {
             target.with("index", last);
         }

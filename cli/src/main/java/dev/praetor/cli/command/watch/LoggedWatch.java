@@ -2,7 +2,7 @@ package dev.praetor.cli.command.watch;
 
 import dev.praetor.agent.watch.WatchLoop;
 import dev.praetor.base.go.GoDuration;
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.terminal.Terminal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

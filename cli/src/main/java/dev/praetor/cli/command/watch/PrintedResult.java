@@ -1,6 +1,6 @@
 package dev.praetor.cli.command.watch;
 
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.wire.JsonWriter;
 import java.nio.charset.StandardCharsets;
 

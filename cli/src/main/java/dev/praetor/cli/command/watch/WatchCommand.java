@@ -3,19 +3,19 @@ package dev.praetor.cli.command.watch;
 import dev.praetor.agent.watch.WatchException;
 import dev.praetor.agent.watch.WatchLoop;
 import dev.praetor.agent.watch.WatchPlan;
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
 import dev.praetor.cli.process.Interruption;
 import dev.praetor.cli.process.SignalForwarder;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -59,11 +59,11 @@ public final class WatchCommand implements Command {
         SignalForwarder signals = SignalForwarder.of(terminal, interruption);
         WatchSubscriber subscriber = child.isEmpty()
                 ? new PrintedResult(terminal)
-                : new ProgramOnChange(terminal, child, shell.get(), signals);
+                : new ScriptSubscriber(terminal, child, shell.get(), signals);
         WatchLoop loop = new WatchLoop(
                 plan, new ClientSource(agent, scope, terminal), new LoggedWatch(subject.type(), subscriber, terminal));
         CompletableFuture<Integer> interrupted = interruption.thenApply(signal -> {
-            signals.handOn(signal);
+            signals.forward(signal);
             return 0;
         });
         return follow(loop, subscriber, interrupted);

@@ -1,7 +1,7 @@
 package dev.praetor.cli.command.watch;
 
 import dev.praetor.agent.watch.WatchException;
-import dev.praetor.agent.watch.WatchForm;
+import dev.praetor.agent.watch.WatchFormat;
 import dev.praetor.agent.watch.WatchPlan;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.flag.FlagSet;
@@ -49,8 +49,10 @@ final class WatchFlags {
     /** Builds the watch plan from the flags. */
     WatchPlan plan() throws WatchException {
         WatchPlan plan = WatchPlan.parse(parameters());
-        WatchForm form = plan.question().form();
-        if (form == WatchForm.CONNECT_ROOTS || form == WatchForm.CONNECT_LEAF || form == WatchForm.AGENT_SERVICE) {
+        WatchFormat form = plan.request().form();
+        if (form == WatchFormat.CONNECT_ROOTS
+                || form == WatchFormat.CONNECT_LEAF
+                || form == WatchFormat.AGENT_SERVICE) {
             throw new WatchException("Type " + type.get() + " is not supported in the CLI tool");
         }
         return plan;

@@ -24,16 +24,16 @@ class AuthMethodCommandsTest {
             {"Name":"k","Type":"kubernetes","DisplayName":"K","MaxTokenTTL":"10m0s","Config":{"Host":"h","CACert":"c"},
              "CreateIndex":3,"ModifyIndex":4}\
             """;
-        agent.answer("GET /v1/acl/auth-method/k", method);
-        agent.answer("PUT /v1/acl/auth-method/k", method);
-        agent.answer("PUT /v1/acl/auth-method", method);
-        agent.answer("GET /v1/acl/auth-methods", "[" + method + "]");
+        agent.response("GET /v1/acl/auth-method/k", method);
+        agent.response("PUT /v1/acl/auth-method/k", method);
+        agent.response("PUT /v1/acl/auth-method", method);
+        agent.response("GET /v1/acl/auth-methods", "[" + method + "]");
         String rule = "{\"ID\":\"" + RULE_ID + "\",\"AuthMethod\":\"k\",\"BindType\":\"role\",\"BindName\":\"dev\","
                 + "\"Selector\":\"a==b\"}";
-        agent.answer("GET /v1/acl/binding-rule/" + RULE_ID, rule);
-        agent.answer("PUT /v1/acl/binding-rule/" + RULE_ID, rule);
-        agent.answer("PUT /v1/acl/binding-rule", rule);
-        agent.answer("GET /v1/acl/binding-rules", "[" + rule + "]");
+        agent.response("GET /v1/acl/binding-rule/" + RULE_ID, rule);
+        agent.response("PUT /v1/acl/binding-rule/" + RULE_ID, rule);
+        agent.response("PUT /v1/acl/binding-rule", rule);
+        agent.response("GET /v1/acl/binding-rules", "[" + rule + "]");
     }
 
     @AfterEach

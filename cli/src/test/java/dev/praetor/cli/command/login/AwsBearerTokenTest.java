@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.json.JsonTree;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.format.Fields;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -150,17 +150,17 @@ class AwsBearerTokenTest {
         String home = "HOME=" + directory;
         Terminal work = terminal("AWS_CONFIG_FILE=" + config, "AWS_PROFILE=work");
 
-        assertThat(AwsCredentials.ofSurroundings(terminal(home))).isEqualTo(new AwsCredentials("d", "d#s", ""));
+        assertThat(AwsCredentials.fromEnvironment(terminal(home))).isEqualTo(new AwsCredentials("d", "d#s", ""));
         assertThat(AwsRegion.of("", "", terminal(home)).name()).isEqualTo("eu-west-1");
         assertThat(AwsRegion.of("", "", terminal(home, "AWS_REGION=us-east-2")).name())
                 .isEqualTo("us-east-2");
-        assertThat(AwsCredentials.ofSurroundings(work)).isEqualTo(new AwsCredentials("w", "ws", ""));
+        assertThat(AwsCredentials.fromEnvironment(work)).isEqualTo(new AwsCredentials("w", "ws", ""));
         assertThat(AwsRegion.of("", "", work).name()).isEqualTo("eu-north-1");
     }
 
     @Test
     void findsKeysInTheEnvironmentAndInTheFile() throws LoginException, IOException {
-        assertThat(AwsCredentials.ofSurroundings(terminal("AWS_ACCESS_KEY_ID=i", "AWS_SECRET_ACCESS_KEY=s")))
+        assertThat(AwsCredentials.fromEnvironment(terminal("AWS_ACCESS_KEY_ID=i", "AWS_SECRET_ACCESS_KEY=s")))
                 .isEqualTo(new AwsCredentials("i", "s", ""));
         Path file = Files.writeString(directory.resolve("credentials"), """
             [default]
@@ -173,10 +173,10 @@ class AwsBearerTokenTest {
             aws_session_token = t
             """);
         String named = "AWS_SHARED_CREDENTIALS_FILE=" + file;
-        assertThat(AwsCredentials.ofSurroundings(terminal(named))).isEqualTo(new AwsCredentials("d", "ds", ""));
-        assertThat(AwsCredentials.ofSurroundings(terminal(named, "AWS_PROFILE=work")))
+        assertThat(AwsCredentials.fromEnvironment(terminal(named))).isEqualTo(new AwsCredentials("d", "ds", ""));
+        assertThat(AwsCredentials.fromEnvironment(terminal(named, "AWS_PROFILE=work")))
                 .isEqualTo(new AwsCredentials("w", "ws==", "t"));
-        assertThatThrownBy(() -> AwsCredentials.ofSurroundings(terminal(named, "AWS_PROFILE=none")))
+        assertThatThrownBy(() -> AwsCredentials.fromEnvironment(terminal(named, "AWS_PROFILE=none")))
                 .hasMessageContaining("no AWS credentials")
                 .hasMessageNotContaining("ds");
         assertThat(new AwsCredentials("id", "sec", "tok")).hasToString("keys of id");

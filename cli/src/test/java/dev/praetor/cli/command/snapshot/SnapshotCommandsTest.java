@@ -2,8 +2,8 @@ package dev.praetor.cli.command.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.command.Command;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

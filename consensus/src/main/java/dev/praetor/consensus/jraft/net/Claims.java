@@ -14,7 +14,7 @@ final class Claims {
 
     static void write(ClusterIdentity.Claim claim, ByteBuf out) {
         Strings.write(claim.name(), out);
-        List<String> beginners = claim.beginners();
+        List<String> beginners = claim.founders();
         // A longer list is not sent, so each server must be configured with it.
         boolean fits = beginners.size() <= MAX_BOOTSTRAP_VOTERS;
         out.writeByte(fits ? beginners.size() : 0);

@@ -26,7 +26,7 @@ final class Frames {
         byte[] payload = frame.payload();
         ByteBuf out = channel.alloc().buffer(LENGTH + HEADER + payload.length);
         out.writeInt(HEADER + payload.length)
-                .writeByte(frame.answer() ? RESPONSE : REQUEST)
+                .writeByte(frame.response() ? RESPONSE : REQUEST)
                 .writeByte(frame.kind().number())
                 .writeLong(frame.id())
                 .writeBytes(payload);

@@ -6,17 +6,17 @@ import io.netty.buffer.ByteBuf;
 /**
  * The response to a {@link HandshakeRequest}.
  *
- * @param refusal the reason the connection is rejected, or empty if it is accepted
+ * @param rejection the reason the connection is rejected, or empty if it is accepted
  * @param version the responder's protocol version
  * @param cluster the responder's cluster claim
  * @param datacenter the responder's datacenter
  * @param id the responder's node ID
  */
-record HandshakeResponse(String refusal, int version, ClusterIdentity.Claim cluster, String datacenter, String id) {
+record HandshakeResponse(String rejection, int version, ClusterIdentity.Claim cluster, String datacenter, String id) {
 
     void write(ByteBuf out) {
         out.writeByte(version);
-        Strings.write(refusal, out);
+        Strings.write(rejection, out);
         Claims.write(cluster, out);
         Strings.write(datacenter, out);
         Strings.write(id, out);

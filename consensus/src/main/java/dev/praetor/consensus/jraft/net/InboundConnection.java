@@ -32,7 +32,7 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
     private final Handshake handshake;
     private final RaftTransport.Handler handler;
     private final Function<Lane, EventLoop> loops;
-    private final RejectionLog refusals;
+    private final RejectionLog rejections;
     private final Queue<Frame> responses = new ConcurrentLinkedQueue<>();
     private final SerialLoop writing;
     private String from = "";
@@ -43,13 +43,13 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
             Handshake handshake,
             RaftTransport.Handler handler,
             Function<Lane, EventLoop> loops,
-            RejectionLog refusals) {
+            RejectionLog rejections) {
         this.channel = channel;
         this.reader = reader;
         this.handshake = handshake;
         this.handler = handler;
         this.loops = loops;
-        this.refusals = refusals;
+        this.rejections = rejections;
         writing = new SerialLoop(task -> channel.eventLoop().execute(task), this::writeResponses);
     }
 
@@ -80,10 +80,10 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void greet(HandshakeRequest greeting) {
-        HandshakeResponse welcome = handshake.answer(greeting);
+        HandshakeResponse welcome = handshake.response(greeting);
         ByteBuf out = Frames.greeting(channel.alloc(), welcome::write);
-        if (!welcome.refusal().isEmpty()) {
-            refusals.log(channel, "from " + greeting.from(), welcome.refusal());
+        if (!welcome.rejection().isEmpty()) {
+            rejections.log(channel, "from " + greeting.from(), welcome.rejection());
             channel.writeAndFlush(out).addListener(ChannelFutureListener.CLOSE);
             return;
         }
@@ -106,7 +106,7 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void serve(Frame request) {
-        if (request.answer()) {
+        if (request.response()) {
             throw new MalformedFrameException("unexpected response frame");
         }
         handler.handle(from, request.kind(), request.payload(), response -> {
@@ -117,9 +117,9 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
 
     private void writeResponses() {
         boolean open = channel.isOpen();
-        for (Frame answer = responses.poll(); answer != null; answer = responses.poll()) {
+        for (Frame response = responses.poll(); response != null; response = responses.poll()) {
             if (open) {
-                Frames.write(channel, answer);
+                Frames.write(channel, response);
             }
         }
         if (!open) {
@@ -132,7 +132,7 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void reject(String reason) {
-        refusals.log(channel, from.isEmpty() ? "" : "from " + from, reason);
+        rejections.log(channel, from.isEmpty() ? "" : "from " + from, reason);
         channel.close();
     }
 

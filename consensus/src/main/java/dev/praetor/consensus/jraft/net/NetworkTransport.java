@@ -40,7 +40,7 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
     private final RaftDialer dialer;
     private final EventLoopGroup controlLoop = loop("raft-control");
     private final EventLoopGroup dataLoop = loop("raft-data");
-    private final RejectionLog refusals = new RejectionLog();
+    private final RejectionLog rejections = new RejectionLog();
     private final Map<String, OutboundLane> control = new ConcurrentHashMap<>();
     private final Map<String, OutboundLane> data = new ConcurrentHashMap<>();
 
@@ -53,9 +53,9 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
     private record WhileOpen(Handler handler, AtomicBoolean open) implements Handler {
 
         @Override
-        public void handle(String from, RaftMessage kind, byte[] request, Consumer<byte[]> answer) {
+        public void handle(String from, RaftMessage kind, byte[] request, Consumer<byte[]> response) {
             if (open.get()) {
-                handler.handle(from, kind, request, answer);
+                handler.handle(from, kind, request, response);
             }
         }
 
@@ -101,7 +101,7 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
                                 now.handshake(),
                                 new WhileOpen(now.handler(), now.open()),
                                 this::loop,
-                                refusals));
+                                rejections));
     }
 
     @Override
@@ -114,16 +114,16 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
     }
 
     @Override
-    public void send(String from, String to, RaftMessage kind, byte[] request, Duration timeout, Answer answer) {
+    public void send(String from, String to, RaftMessage kind, byte[] request, Duration timeout, Answer response) {
         OutboundLane lane = lane(to, Lane.of(kind));
         if (lane == null) {
-            answer.failed(to + ": the local member is not registered", false);
+            response.failed(to + ": the local member is not registered", false);
             return;
         }
         try {
-            lane.send(new Request(kind, request, System.nanoTime() + timeout.toNanos(), answer));
+            lane.send(new Request(kind, request, System.nanoTime() + timeout.toNanos(), response));
         } catch (RejectedExecutionException closing) {
-            answer.failed(to + ": closed", false);
+            response.failed(to + ": closed", false);
         }
     }
 
@@ -138,7 +138,8 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
         }
         return (lane == Lane.CONTROL ? control : data)
                 .computeIfAbsent(
-                        to, _ -> new OutboundLane(to, lane, loop(lane), now.handshake(), addresses, dialer, refusals));
+                        to,
+                        _ -> new OutboundLane(to, lane, loop(lane), now.handshake(), addresses, dialer, rejections));
     }
 
     @Override

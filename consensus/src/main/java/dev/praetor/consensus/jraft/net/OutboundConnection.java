@@ -19,7 +19,7 @@ final class OutboundConnection extends ChannelInboundHandlerAdapter {
     private final Handshake handshake;
     private final String memberId;
     private final Lane lane;
-    private final RejectionLog refusals;
+    private final RejectionLog rejections;
     private final OutboundLane owner;
     private final FrameReader reader = new FrameReader();
     private boolean greeted;
@@ -29,13 +29,13 @@ final class OutboundConnection extends ChannelInboundHandlerAdapter {
             Handshake handshake,
             String memberId,
             Lane lane,
-            RejectionLog refusals,
+            RejectionLog rejections,
             OutboundLane owner) {
         this.channel = channel;
         this.handshake = handshake;
         this.memberId = memberId;
         this.lane = lane;
-        this.refusals = refusals;
+        this.rejections = rejections;
         this.owner = owner;
     }
 
@@ -60,21 +60,21 @@ final class OutboundConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof Frame frame) {
-            owner.answered(this, frame);
+            owner.responded(this, frame);
             return;
         }
         try {
-            welcomed(HandshakeResponse.read((ByteBuf) message));
+            onHandshakeAccepted(HandshakeResponse.read((ByteBuf) message));
         } finally {
             ReferenceCountUtil.release(message);
         }
     }
 
-    private void welcomed(HandshakeResponse welcome) {
-        String refusal = handshake.refusal(welcome, memberId);
-        if (!refusal.isEmpty()) {
-            refusals.log(channel, "to " + memberId, refusal);
-            owner.broken(this, refusal);
+    private void onHandshakeAccepted(HandshakeResponse welcome) {
+        String rejection = handshake.rejection(welcome, memberId);
+        if (!rejection.isEmpty()) {
+            rejections.log(channel, "to " + memberId, rejection);
+            owner.broken(this, rejection);
             return;
         }
         greeted = true;

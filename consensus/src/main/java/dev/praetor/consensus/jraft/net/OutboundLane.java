@@ -43,7 +43,7 @@ final class OutboundLane {
     private final Handshake handshake;
     private final AddressBook addresses;
     private final RaftDialer dialer;
-    private final RejectionLog refusals;
+    private final RejectionLog rejections;
 
     private final Queue<Request> incoming = new ConcurrentLinkedQueue<>();
     private final SerialLoop sending;
@@ -60,7 +60,7 @@ final class OutboundLane {
     private boolean connecting;
     private boolean sweeping;
     private boolean closed;
-    private long heardAt;
+    private long lastContactAt;
     private String logged = "";
 
     OutboundLane(
@@ -70,14 +70,14 @@ final class OutboundLane {
             Handshake handshake,
             AddressBook addresses,
             RaftDialer dialer,
-            RejectionLog refusals) {
+            RejectionLog rejections) {
         this.memberId = memberId;
         this.lane = lane;
         this.loop = loop;
         this.handshake = handshake;
         this.addresses = addresses;
         this.dialer = dialer;
-        this.refusals = refusals;
+        this.rejections = rejections;
         sending = new SerialLoop(loop, this::drain);
     }
 
@@ -114,7 +114,7 @@ final class OutboundLane {
         while (!waiting.isEmpty()) {
             Request request = waiting.remove();
             if (inFlight.isEmpty()) {
-                heardAt = System.nanoTime();
+                lastContactAt = System.nanoTime();
             }
             inFlight.put(++lastId, request);
             Frames.write(ready.channel(), new Frame(false, request.kind(), lastId, request.payload()));
@@ -143,7 +143,7 @@ final class OutboundLane {
 
     private void fail(Request request, String reason, boolean timedOut) {
         try {
-            request.answer().failed(memberId + ": " + reason, timedOut);
+            request.response().failed(memberId + ": " + reason, timedOut);
         } catch (RuntimeException broken) {
             LOG.error("Raft failure callback threw an exception", broken);
         }
@@ -196,9 +196,9 @@ final class OutboundLane {
             channel.close();
             return;
         }
-        OutboundConnection made = new OutboundConnection(channel, handshake, memberId, lane, refusals, this);
-        connection = made;
-        made.greet();
+        OutboundConnection created = new OutboundConnection(channel, handshake, memberId, lane, rejections, this);
+        connection = created;
+        created.greet();
     }
 
     /** Called when the handshake succeeds. */
@@ -216,17 +216,17 @@ final class OutboundLane {
     }
 
     /** Called when a response arrives. */
-    void answered(OutboundConnection from, Frame frame) {
+    void responded(OutboundConnection from, Frame frame) {
         if (from != connection) {
             return;
         }
-        heardAt = System.nanoTime();
+        lastContactAt = System.nanoTime();
         Request request = inFlight.remove(frame.id());
         if (request == null) {
             return;
         }
         try {
-            request.answer().received(frame.payload());
+            request.response().received(frame.payload());
         } catch (RuntimeException broken) {
             LOG.error("Raft response callback threw an exception", broken);
         }
@@ -285,8 +285,8 @@ final class OutboundLane {
         long now = System.nanoTime();
         boolean late = expire(inFlight.values().iterator(), now);
         expire(waiting.iterator(), now);
-        if (late && up && now - heardAt > SILENCE_NANOS) {
-            lost("no response for " + TimeUnit.NANOSECONDS.toMillis(now - heardAt) + " ms");
+        if (late && up && now - lastContactAt > SILENCE_NANOS) {
+            lost("no response for " + TimeUnit.NANOSECONDS.toMillis(now - lastContactAt) + " ms");
         }
         if (!inFlight.isEmpty() || !waiting.isEmpty()) {
             sweepLater();

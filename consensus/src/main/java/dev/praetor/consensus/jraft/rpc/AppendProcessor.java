@@ -28,8 +28,8 @@ final class AppendProcessor extends NodeRequestProcessor<AppendEntriesRequest> {
 
     @Override
     public @Nullable Message processRequest(AppendEntriesRequest request, RpcRequestClosure done) {
-        return Confirmation.isQuestion(request)
-                ? Confirmation.answer(term.getAsLong())
+        return Confirmation.isConfirmationRequest(request)
+                ? Confirmation.response(term.getAsLong())
                 : super.processRequest(request, done);
     }
 

@@ -20,7 +20,7 @@ public final class ClusterIdentity {
 
     private final Consumer<String> store;
     private String name;
-    private Supplier<List<String>> beginners = List::of;
+    private Supplier<List<String>> founders = List::of;
     private Consumer<List<String>> onBootstrapVoters = _ -> {};
     private Consumer<String> named = _ -> {};
 
@@ -28,9 +28,9 @@ public final class ClusterIdentity {
      * The identity that members exchange in a handshake.
      *
      * @param name the cluster ID, or empty if the member belongs to no cluster
-     * @param beginners the bootstrap voters; empty once there is a log
+     * @param founders the bootstrap voters; empty once there is a log
      */
-    public record Claim(String name, List<String> beginners) {}
+    public record Claim(String name, List<String> founders) {}
 
     /**
      * Creates an identity.
@@ -50,7 +50,7 @@ public final class ClusterIdentity {
      * @param learnt receives another member's bootstrap voters; called from any thread and must not block
      */
     public synchronized void connect(Supplier<List<String>> known, Consumer<List<String>> learnt) {
-        beginners = known;
+        founders = known;
         onBootstrapVoters = learnt;
     }
 
@@ -83,7 +83,7 @@ public final class ClusterIdentity {
         Supplier<List<String>> known;
         String ownName;
         synchronized (this) {
-            known = beginners;
+            known = founders;
             ownName = name;
         }
         return new Claim(ownName, known.get());
@@ -98,8 +98,8 @@ public final class ClusterIdentity {
             }
             listener = onBootstrapVoters;
         }
-        if (!other.beginners().isEmpty() && other.name().equals(name(other.beginners()))) {
-            listener.accept(other.beginners());
+        if (!other.founders().isEmpty() && other.name().equals(name(other.founders()))) {
+            listener.accept(other.founders());
         }
         return true;
     }

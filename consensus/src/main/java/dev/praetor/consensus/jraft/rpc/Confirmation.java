@@ -15,7 +15,7 @@ final class Confirmation {
 
     private Confirmation() {}
 
-    static AppendEntriesRequest question(String group, PeerId leader, PeerId voter, long term) {
+    static AppendEntriesRequest request(String group, PeerId leader, PeerId voter, long term) {
         return AppendEntriesRequest.newBuilder()
                 .setGroupId(group)
                 .setServerId(leader.toString())
@@ -27,14 +27,14 @@ final class Confirmation {
                 .build();
     }
 
-    static boolean isQuestion(AppendEntriesRequest request) {
+    static boolean isConfirmationRequest(AppendEntriesRequest request) {
         return request.getCommittedIndex() == MARK;
     }
 
     /**
      * @param term the latest term that this member knows
      */
-    static AppendEntriesResponse answer(long term) {
+    static AppendEntriesResponse response(long term) {
         return AppendEntriesResponse.newBuilder()
                 .setTerm(term)
                 .setSuccess(true)

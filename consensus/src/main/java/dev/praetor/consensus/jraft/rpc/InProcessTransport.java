@@ -81,14 +81,14 @@ public final class InProcessTransport implements RaftTransport {
         };
         Inbox inbox = inboxes.get(to);
         if (inbox == null || !reaches(from, to) || !sameCluster(from, inbox)) {
-            refuse(answered, expiry, answer, to);
+            reject(answered, expiry, answer, to);
             return;
         }
         try {
             (kind.control() ? inbox.control() : inbox.data())
                     .execute(() -> inbox.handler().handle(from, kind, request, receive));
         } catch (RejectedExecutionException stopped) {
-            refuse(answered, expiry, answer, to);
+            reject(answered, expiry, answer, to);
         }
     }
 
@@ -99,10 +99,10 @@ public final class InProcessTransport implements RaftTransport {
                 && sender.identity().accepts(to.identity().claim());
     }
 
-    private static void refuse(AtomicBoolean answered, Timers.Timeout expiry, Answer answer, String to) {
+    private static void reject(AtomicBoolean answered, Timers.Timeout expiry, Answer response, String to) {
         if (answered.compareAndSet(false, true)) {
             expiry.cancel();
-            answer.failed("cannot reach " + to, false);
+            response.failed("cannot reach " + to, false);
         }
     }
 

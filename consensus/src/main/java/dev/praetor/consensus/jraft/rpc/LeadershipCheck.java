@@ -51,9 +51,9 @@ public final class LeadershipCheck {
                     Peers.memberId(self),
                     Peers.memberId(other),
                     RaftMessage.HEARTBEAT,
-                    Confirmation.question(node.getGroupId(), self, other, term).toByteArray(),
+                    Confirmation.request(node.getGroupId(), self, other, term).toByteArray(),
                     timeout.get(),
-                    round.answerOf(other));
+                    round.responseOf(other));
         }
         return round.result;
     }
@@ -94,7 +94,7 @@ public final class LeadershipCheck {
             }
         }
 
-        RaftTransport.Answer answerOf(PeerId voter) {
+        RaftTransport.Answer responseOf(PeerId voter) {
             return new RaftTransport.Answer() {
                 @Override
                 public void received(byte[] response) {

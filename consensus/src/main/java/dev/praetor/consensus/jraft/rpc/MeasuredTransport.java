@@ -93,9 +93,9 @@ public final class MeasuredTransport implements RaftTransport {
     }
 
     @Override
-    public void send(String from, String to, RaftMessage kind, byte[] request, Duration timeout, Answer answer) {
+    public void send(String from, String to, RaftMessage kind, byte[] request, Duration timeout, Answer response) {
         boolean timed = kind == RaftMessage.APPEND || kind == RaftMessage.HEARTBEAT;
-        transport.send(from, to, kind, request, timeout, timed ? new Timed(answer, peer(to), kind) : answer);
+        transport.send(from, to, kind, request, timeout, timed ? new Timed(response, peer(to), kind) : response);
     }
 
     /**
@@ -116,8 +116,8 @@ public final class MeasuredTransport implements RaftTransport {
         private final RaftMessage kind;
         private final long begin = System.nanoTime();
 
-        Timed(Answer answer, Peer peer, RaftMessage kind) {
-            this.answer = answer;
+        Timed(Answer response, Peer peer, RaftMessage kind) {
+            this.answer = response;
             this.peer = peer;
             this.kind = kind;
         }

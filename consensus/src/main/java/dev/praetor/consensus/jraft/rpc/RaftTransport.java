@@ -21,10 +21,10 @@ public interface RaftTransport {
         default void closed(String from) {}
 
         /**
-         * Handles a protobuf request and calls {@code answer} once, from any thread, with the response. Must not block
+         * Handles a protobuf request and calls {@code response} once, from any thread, with the response. Must not block
          * for long.
          */
-        void handle(String from, RaftMessage kind, byte[] request, Consumer<byte[]> answer);
+        void handle(String from, RaftMessage kind, byte[] request, Consumer<byte[]> response);
     }
 
     /** Receives the result of a request. Exactly one method is called, on the transport's threads. */
@@ -51,7 +51,7 @@ public interface RaftTransport {
     Registration serve(String memberId, ClusterIdentity identity, Handler handler);
 
     /** Sends a request from a registered member to another member. */
-    void send(String from, String to, RaftMessage kind, byte[] request, Duration timeout, Answer answer);
+    void send(String from, String to, RaftMessage kind, byte[] request, Duration timeout, Answer response);
 
     /** Reports the number of entries in the next request to a member, for metrics. */
     default void appending(String to, int entries) {}

@@ -40,8 +40,8 @@ public final class RequestDispatcher implements RaftTransport.Handler {
     }
 
     @Override
-    public void handle(String from, RaftMessage kind, byte[] request, Consumer<byte[]> answer) {
-        Context context = new Context(from, answer);
+    public void handle(String from, RaftMessage kind, byte[] request, Consumer<byte[]> response) {
+        Context context = new Context(from, response);
         try {
             Message message = kind.requestParser().parseFrom(request);
             if (kind == RaftMessage.GET_FILE || kind == RaftMessage.INSTALL_SNAPSHOT) {
@@ -52,7 +52,7 @@ public final class RequestDispatcher implements RaftTransport.Handler {
         } catch (InvalidProtocolBufferException damaged) {
             context.sendResponse(ErrorResponse.newBuilder()
                     .setErrorCode(-1)
-                    .setErrorMsg("a damaged request " + kind)
+                    .setErrorMsg("malformed request " + kind)
                     .build());
         }
     }

@@ -39,7 +39,7 @@ final class TransportClient implements RpcClient {
     private TransportOptions options() {
         TransportOptions known = options;
         if (known == null) {
-            throw new IllegalStateException("not initialised");
+            throw new IllegalStateException("not initialized");
         }
         return known;
     }

@@ -27,6 +27,6 @@ public final class TransportFactory implements RaftRpcFactory {
     /** Called only by JRaft's group service, which is not used. */
     @Override
     public RpcServer createRpcServer(Endpoint endpoint, @Nullable ConfigHelper<RpcServer> helper) {
-        throw new UnsupportedOperationException("requests come through a RaftTransport");
+        throw new UnsupportedOperationException("requests must arrive through a RaftTransport");
     }
 }

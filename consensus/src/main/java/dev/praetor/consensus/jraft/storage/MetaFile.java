@@ -35,7 +35,7 @@ public final class MetaFile implements RaftMetaStorage {
         this.file = directory.resolve(NAME);
         this.fatal = fatal;
         try {
-            PrivateFiles.makeDirectory(directory);
+            PrivateFiles.createDirectory(directory);
             if (Files.exists(file)) {
                 load(Files.readAllLines(file, StandardCharsets.UTF_8));
             }

@@ -26,10 +26,10 @@ public final class PrivateFiles {
     private PrivateFiles() {}
 
     /** Creates a directory and any missing parents, or restricts an existing directory. */
-    public static void makeDirectory(Path directory) throws IOException {
+    public static void createDirectory(Path directory) throws IOException {
         Path parent = directory.getParent();
         if (parent != null && !Files.exists(parent)) {
-            makeDirectory(parent);
+            createDirectory(parent);
         }
         if (!Files.isDirectory(directory)) {
             Files.createDirectory(directory);

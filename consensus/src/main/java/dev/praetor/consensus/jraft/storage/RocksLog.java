@@ -65,7 +65,7 @@ public final class RocksLog implements LogStorage {
         this.fatal = fatal;
         settings = new RocksSettings();
         try {
-            PrivateFiles.makeDirectory(directory);
+            PrivateFiles.createDirectory(directory);
             WriteAheadFile.check(directory);
             RocksDB opened = RocksDB.open(settings.options(), directory.toString());
             database = opened;
@@ -90,7 +90,7 @@ public final class RocksLog implements LogStorage {
             for (entries.seekToFirst(); entries.isValid(); entries.next()) {
                 long index = index(entries.key());
                 if (expected >= 0 && index != expected) {
-                    throw damaged(expected, "it is missing, the next one is " + index);
+                    throw damaged(expected, "it is missing; the next entry is " + index);
                 }
                 check(index, entries.value());
                 expected = index + 1;

@@ -59,11 +59,11 @@ class NetworkTransportTest {
         return member(id, "dc1", CLUSTER, handler);
     }
 
-    private static void echo(String from, RaftMessage kind, byte[] request, Consumer<byte[]> answer) {
-        answer.accept((from + " " + kind + " " + text(request)).getBytes(StandardCharsets.UTF_8));
+    private static void echo(String from, RaftMessage kind, byte[] request, Consumer<byte[]> response) {
+        response.accept((from + " " + kind + " " + text(request)).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void nothing(String from, RaftMessage kind, byte[] request, Consumer<byte[]> answer) {}
+    private static void nothing(String from, RaftMessage kind, byte[] request, Consumer<byte[]> response) {}
 
     private static String text(byte[] bytes) {
         return new String(bytes, StandardCharsets.UTF_8);
@@ -108,9 +108,9 @@ class NetworkTransportTest {
     @Test
     void deliversRequestsInOrderWithinALane() throws InterruptedException {
         Queue<String> seen = new ConcurrentLinkedQueue<>();
-        member("b", (from, kind, request, answer) -> {
+        member("b", (from, kind, request, response) -> {
             seen.add(text(request));
-            answer.accept(request);
+            response.accept(request);
         });
         NetworkTransport a = member("a", NetworkTransportTest::nothing);
         List<Outcome> outcomes = new ArrayList<>();
@@ -126,12 +126,12 @@ class NetworkTransportTest {
     @Test
     void controlMessagesDoNotWaitForData() throws InterruptedException {
         Queue<Consumer<byte[]>> held = new ConcurrentLinkedQueue<>();
-        member("b", (from, kind, request, answer) -> {
+        member("b", (from, kind, request, response) -> {
             if (kind == RaftMessage.APPEND) {
-                held.add(answer);
+                held.add(response);
                 return;
             }
-            answer.accept(request);
+            response.accept(request);
         });
         NetworkTransport a = member("a", NetworkTransportTest::nothing);
         String big = "x".repeat(4 << 20);
@@ -141,7 +141,7 @@ class NetworkTransportTest {
         }
         assertThat(call(a, "a", "b", RaftMessage.HEARTBEAT, "there").get()).isEqualTo("there");
         await().atMost(LONG).until(() -> held.size() == 10);
-        held.forEach(answer -> answer.accept(new byte[] {'o', 'k'}));
+        held.forEach(response -> response.accept(new byte[] {'o', 'k'}));
         assertThat(data).allSatisfy(outcome -> assertThat(outcome.get()).isEqualTo("ok"));
     }
 
@@ -167,7 +167,7 @@ class NetworkTransportTest {
         NetworkTransport a = member("a", NetworkTransportTest::echo);
         network.listen("b", c::accept);
         assertThat(call(a, "a", "b", RaftMessage.VOTE, "1").get())
-                .isEqualTo("failed: b: rejected by peer: this is the server with the ID c, not b");
+                .isEqualTo("failed: b: rejected by peer: this server's ID is c, not b");
     }
 
     @Test
@@ -222,7 +222,7 @@ class NetworkTransportTest {
     void failsInFlightRequestsWhenTheConnectionBreaks() throws InterruptedException {
         NetworkTransport a = member("a", NetworkTransportTest::echo);
         Queue<String> seen = new ConcurrentLinkedQueue<>();
-        NetworkTransport b = member("b", (from, kind, request, answer) -> seen.add(from));
+        NetworkTransport b = member("b", (from, kind, request, response) -> seen.add(from));
         Outcome outcome = call(a, "a", "b", RaftMessage.APPEND, "1");
         await().atMost(LONG).until(() -> !seen.isEmpty());
         b.close();
@@ -265,7 +265,8 @@ class NetworkTransportTest {
         member("b", NetworkTransportTest::echo);
         try (RawClient client = connect("b")) {
             client.out().write(greeting(9));
-            assertThat(welcome(client.in()).refusal()).isEqualTo("version 9 of the protocol between servers is not 1");
+            assertThat(welcome(client.in()).rejection())
+                    .isEqualTo("version 9 of the Raft transport protocol is not the supported version 1");
             assertThat(client.in().read()).isEqualTo(-1);
         }
     }
@@ -280,7 +281,7 @@ class NetworkTransportTest {
         }
         try (RawClient client = connect("b")) {
             client.out().write(greeting(1));
-            assertThat(welcome(client.in()).refusal()).isEmpty();
+            assertThat(welcome(client.in()).rejection()).isEmpty();
             client.out().write(new byte[] {0x7f, 0, 0, 0, 1});
             assertThat(client.in().read()).isEqualTo(-1);
         }
@@ -290,12 +291,12 @@ class NetworkTransportTest {
     void survivesRandomInput() throws IOException, InterruptedException {
         long seed = Long.getLong("praetor.seed", 1);
         Random random = new Random(seed);
-        List<String> faults = new CopyOnWriteArrayList<>();
-        member("b", (from, kind, request, answer) -> {
+        List<String> errors = new CopyOnWriteArrayList<>();
+        member("b", (from, kind, request, response) -> {
             if (request.length > Lane.DATA.maximumFrame()) {
-                faults.add("seed " + seed + ": " + request.length);
+                errors.add("seed " + seed + ": " + request.length);
             }
-            answer.accept(request);
+            response.accept(request);
         });
         for (int round = 0; round < 300; round++) {
             try (RawClient client = connect("b")) {
@@ -318,7 +319,7 @@ class NetworkTransportTest {
                 assertThat(closed).as("seed %d", seed).hasMessageMatching("(?i).*(reset|broken pipe|closed).*");
             }
         }
-        assertThat(faults).isEmpty();
+        assertThat(errors).isEmpty();
         NetworkTransport a = member("a", NetworkTransportTest::echo);
         assertThat(call(a, "a", "b", RaftMessage.VOTE, "1").get()).isEqualTo("1");
     }
@@ -344,8 +345,8 @@ class NetworkTransportTest {
         Queue<String> closed = new ConcurrentLinkedQueue<>();
         member("b", new RaftTransport.Handler() {
             @Override
-            public void handle(String from, RaftMessage kind, byte[] request, Consumer<byte[]> answer) {
-                answer.accept(request);
+            public void handle(String from, RaftMessage kind, byte[] request, Consumer<byte[]> response) {
+                response.accept(request);
             }
 
             @Override

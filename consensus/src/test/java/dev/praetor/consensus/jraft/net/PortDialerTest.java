@@ -36,8 +36,8 @@ class PortDialerTest {
                 "dc1",
                 _ -> address.getHostString() + ":" + address.getPort(),
                 new PortDialer(dialer, (to, _) -> new ServerAddress("dc1", to, address, false)));
-        transport.serve(id, new ClusterIdentity("x", _ -> {}), (from, kind, request, answer) -> {
-            answer.accept((from + " " + kind).getBytes(StandardCharsets.UTF_8));
+        transport.serve(id, new ClusterIdentity("x", _ -> {}), (from, kind, request, response) -> {
+            response.accept((from + " " + kind).getBytes(StandardCharsets.UTF_8));
         });
         return transport;
     }
@@ -51,8 +51,8 @@ class PortDialerTest {
         try (ServerPort port =
                 new ServerPort(loops, services, () -> PortLimits.DEFAULT, TransportSecurity.PLAIN, RpcObserver.NONE)) {
             address = port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            assertThat(ask(a, RaftMessage.HEARTBEAT)).isEqualTo("a HEARTBEAT");
-            assertThat(ask(a, RaftMessage.APPEND)).isEqualTo("a APPEND");
+            assertThat(call(a, RaftMessage.HEARTBEAT)).isEqualTo("a HEARTBEAT");
+            assertThat(call(a, RaftMessage.APPEND)).isEqualTo("a APPEND");
         } finally {
             a.close();
             b.close();
@@ -60,7 +60,7 @@ class PortDialerTest {
         }
     }
 
-    private static String ask(NetworkTransport from, RaftMessage kind) {
+    private static String call(NetworkTransport from, RaftMessage kind) {
         CompletableFuture<String> outcome = new CompletableFuture<>();
         from.send("a", "b", kind, new byte[0], Duration.ofSeconds(20), new RaftTransport.Answer() {
             @Override

@@ -13,15 +13,15 @@ final class RequestDispatcherTest {
 
     @Test
     void respondsToLeadershipCheckWithoutJRaft() throws InvalidProtocolBufferException {
-        List<byte[]> answers = new ArrayList<>();
-        byte[] question = Confirmation.question("praetor", PeerId.parsePeer("a:1"), PeerId.parsePeer("b:1"), 7)
+        List<byte[]> responses = new ArrayList<>();
+        byte[] request = Confirmation.request("praetor", PeerId.parsePeer("a:1"), PeerId.parsePeer("b:1"), 7)
                 .toByteArray();
         // No JRaft node is running, so the dispatcher must respond itself.
-        new RequestDispatcher(() -> 8).handle("leader", RaftMessage.HEARTBEAT, question, answers::add);
-        assertThat(answers).hasSize(1);
-        assertThat(ResponseEncoding.decode(RaftMessage.HEARTBEAT, answers.getFirst()))
+        new RequestDispatcher(() -> 8).handle("leader", RaftMessage.HEARTBEAT, request, responses::add);
+        assertThat(responses).hasSize(1);
+        assertThat(ResponseEncoding.decode(RaftMessage.HEARTBEAT, responses.getFirst()))
                 .isInstanceOfSatisfying(
                         AppendEntriesResponse.class,
-                        answer -> assertThat(answer.getTerm()).isEqualTo(8));
+                        response -> assertThat(response.getTerm()).isEqualTo(8));
     }
 }

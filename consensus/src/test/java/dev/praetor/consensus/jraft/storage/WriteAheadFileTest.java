@@ -121,16 +121,16 @@ class WriteAheadFileTest {
     void rejectsAFlippedBitBeforeTheLastAppendAndNamesTheOffset() throws IOException {
         int lastBegins = ends.get(ends.size() - 2);
         for (int position = 0; position < lastBegins; position += position < 500 ? 1 : 2_003) {
-            refuses(position, 1 << (position % 8));
+            rejects(position, 1 << (position % 8));
         }
         for (int end : ends.subList(0, ends.size() - 1)) {
             for (int position = Math.max(0, end - 15); position < Math.min(lastBegins, end + 15); position++) {
-                refuses(position, 0x5a);
+                rejects(position, 0x5a);
             }
         }
     }
 
-    private void refuses(int position, int flip) throws IOException {
+    private void rejects(int position, int flip) throws IOException {
         if (isFiller(position)) {
             return;
         }

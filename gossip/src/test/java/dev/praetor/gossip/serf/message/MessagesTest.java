@@ -36,8 +36,8 @@ class MessagesTest {
                 assertSame(name, message);
                 messages++;
                 if (MessageType.of(message) == MessageType.QUERY_RESPONSE) {
-                    Bytes payload =
-                            Messages.decode(message, QueryAnswerCodec.INSTANCE).payload();
+                    Bytes payload = Messages.decode(message, QueryResponseCodec.INSTANCE)
+                            .payload();
                     if (payload != null && MessageType.of(payload.array()) != null) {
                         assertSame(name, payload.array());
                     }
@@ -59,9 +59,9 @@ class MessagesTest {
     void readsTheStateOfAClusterWithAMemberThatLeft() {
         List<byte[]> both = Vectors.serfMessages("tcp-pushpull-rejoin-left");
         assertThat(both).hasSize(2);
-        SharedState answer = SharedState.decode(both.getLast());
-        assertThat(answer.leftMembers()).containsExactly("c3");
-        assertThat(answer.events()).hasSize(512);
+        SharedState response = SharedState.decode(both.getLast());
+        assertThat(response.leftMembers()).containsExactly("c3");
+        assertThat(response.events()).hasSize(512);
         assertThat(SharedState.decode(both.getFirst()).statusLTimes()).isEqualTo(Map.of("c3", 0L));
     }
 
@@ -160,7 +160,7 @@ class MessagesTest {
             case PUSH_PULL -> SharedState.decode(message).encode();
             case USER_EVENT -> again(message, EventMessageCodec.INSTANCE);
             case QUERY -> again(message, QueryMessageCodec.INSTANCE);
-            case QUERY_RESPONSE -> again(message, QueryAnswerCodec.INSTANCE);
+            case QUERY_RESPONSE -> again(message, QueryResponseCodec.INSTANCE);
             case CONFLICT_RESPONSE -> conflict(message);
             case KEY_REQUEST -> again(message, KeyRequestCodec.INSTANCE);
             case KEY_RESPONSE -> again(message, KeyResponseCodec.INSTANCE);

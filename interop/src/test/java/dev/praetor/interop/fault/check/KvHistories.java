@@ -19,38 +19,38 @@ final class KvHistories {
     private final SplittableRandom random;
     private final int keys;
     private final int clients;
-    private final double lostAnswers;
+    private final double lostResponses;
     private final Map<String, KvEntry> store = new TreeMap<>();
     private long index = 100;
     private int values;
 
     /**
      * @param clients the approximate number of concurrent operations
-     * @param lostAnswers the fraction of operations whose response is lost; half of those take effect
+     * @param lostResponses the fraction of operations whose response is lost; half of those take effect
      */
-    KvHistories(SplittableRandom random, int keys, int clients, double lostAnswers) {
+    KvHistories(SplittableRandom random, int keys, int clients, double lostResponses) {
         this.random = random;
         this.keys = keys;
         this.clients = clients;
-        this.lostAnswers = lostAnswers;
+        this.lostResponses = lostResponses;
     }
 
-    List<Operation<KvCall, KvAnswer>> make(int operations) {
-        List<Operation<KvCall, KvAnswer>> history = new ArrayList<>();
+    List<Operation<KvCall, KvResponse>> create(int operations) {
+        List<Operation<KvCall, KvResponse>> history = new ArrayList<>();
         for (int number = 0; number < operations; number++) {
-            long moment = number * STEP_NANOS;
+            long instant = number * STEP_NANOS;
             KvCall call = call();
-            long called = moment - random.nextLong(1, clients * STEP_NANOS);
-            if (random.nextDouble() < lostAnswers) {
+            long called = instant - random.nextLong(1, clients * STEP_NANOS);
+            if (random.nextDouble() < lostResponses) {
                 if (random.nextBoolean()) {
                     apply(call);
                 }
                 history.add(Operation.open(number, call, called));
                 continue;
             }
-            KvAnswer answer = apply(call);
-            history.add(
-                    new Operation<>(number, call, answer, called, moment + random.nextLong(1, clients * STEP_NANOS)));
+            KvResponse response = apply(call);
+            history.add(new Operation<>(
+                    number, call, response, called, instant + random.nextLong(1, clients * STEP_NANOS)));
         }
         return history;
     }
@@ -102,25 +102,25 @@ final class KvHistories {
         return steps.isEmpty() ? List.of(new KvCall.Step.Write("k0", value())) : steps;
     }
 
-    private KvAnswer apply(KvCall call) {
+    private KvResponse apply(KvCall call) {
         index++;
         return switch (call) {
-            case KvCall.Get get -> new KvAnswer.Found(Optional.ofNullable(store.get(get.key())));
-            case KvCall.ListGroup _ -> new KvAnswer.Listed(Map.copyOf(store));
+            case KvCall.Get get -> new KvResponse.Found(Optional.ofNullable(store.get(get.key())));
+            case KvCall.ListGroup _ -> new KvResponse.Listed(Map.copyOf(store));
             case KvCall.Put put -> {
                 store.put(put.key(), new KvEntry(put.value(), index));
-                yield new KvAnswer.Done();
+                yield new KvResponse.Done();
             }
             case KvCall.Delete delete -> {
                 store.remove(delete.key());
-                yield new KvAnswer.Done();
+                yield new KvResponse.Done();
             }
             case KvCall.Swap swap -> {
                 boolean fits = same(store.get(swap.key()), swap.expected());
                 if (fits) {
                     store.put(swap.key(), new KvEntry(swap.value(), index));
                 }
-                yield new KvAnswer.Swapped(fits);
+                yield new KvResponse.Swapped(fits);
             }
             case KvCall.DeleteSwap swap -> {
                 KvEntry held = store.get(swap.key());
@@ -128,7 +128,7 @@ final class KvHistories {
                 if (fits) {
                     store.remove(swap.key());
                 }
-                yield new KvAnswer.Swapped(fits);
+                yield new KvResponse.Swapped(fits);
             }
             case KvCall.Transaction transaction -> transact(transaction);
         };
@@ -138,9 +138,9 @@ final class KvHistories {
         return (held == null ? 0 : held.index()) == (expected == null ? 0 : expected.index());
     }
 
-    private KvAnswer transact(KvCall.Transaction transaction) {
+    private KvResponse transact(KvCall.Transaction transaction) {
         Map<String, KvEntry> before = new TreeMap<>(store);
-        Map<String, KvEntry> answers = new TreeMap<>();
+        Map<String, KvEntry> responses = new TreeMap<>();
         for (KvCall.Step step : transaction.steps()) {
             KvEntry held = store.get(step.key());
             boolean fits = switch (step) {
@@ -152,7 +152,7 @@ final class KvHistories {
             if (!fits) {
                 store.clear();
                 store.putAll(before);
-                return new KvAnswer.RolledBack();
+                return new KvResponse.RolledBack();
             }
             switch (step) {
                 case KvCall.Step.Write write -> store.put(write.key(), new KvEntry(write.value(), index));
@@ -162,9 +162,9 @@ final class KvHistories {
             }
             KvEntry now = store.get(step.key());
             if (now != null) {
-                answers.put(step.key(), now);
+                responses.put(step.key(), now);
             }
         }
-        return new KvAnswer.Committed(answers);
+        return new KvResponse.Committed(responses);
     }
 }

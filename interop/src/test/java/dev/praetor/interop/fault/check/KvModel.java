@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param indexes the index of every value seen in a response
  */
-public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State, KvCall, KvAnswer> {
+public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State, KvCall, KvResponse> {
 
     /**
      * The state of a group of keys.
@@ -35,14 +35,14 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
     }
 
     @Override
-    public KvModel informed(List<Operation<KvCall, KvAnswer>> history) {
+    public KvModel informed(List<Operation<KvCall, KvResponse>> history) {
         Map<String, Long> known = new HashMap<>();
-        for (Operation<KvCall, KvAnswer> operation : history) {
+        for (Operation<KvCall, KvResponse> operation : history) {
             switch (operation.output()) {
-                case KvAnswer.Found(Optional<KvEntry> entry) ->
+                case KvResponse.Found(Optional<KvEntry> entry) ->
                     entry.ifPresent(shown -> known.putIfAbsent(shown.value(), shown.index()));
-                case KvAnswer.Listed(Map<String, KvEntry> entries) -> learn(known, entries);
-                case KvAnswer.Committed(Map<String, KvEntry> entries) -> learn(known, entries);
+                case KvResponse.Listed(Map<String, KvEntry> entries) -> learn(known, entries);
+                case KvResponse.Committed(Map<String, KvEntry> entries) -> learn(known, entries);
                 case null, default -> {}
             }
         }
@@ -64,28 +64,28 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
     }
 
     @Override
-    public boolean idle(KvCall call, @Nullable KvAnswer answer) {
+    public boolean idle(KvCall call, @Nullable KvResponse response) {
         return switch (call) {
             case KvCall.Get _, KvCall.ListGroup _ -> true;
             case KvCall.Transaction transaction ->
-                answer instanceof KvAnswer.RolledBack
+                response instanceof KvResponse.RolledBack
                         || transaction.steps().stream()
                                 .allMatch(
                                         step -> step instanceof KvCall.Step.Read || step instanceof KvCall.Step.Check);
-            default -> answer instanceof KvAnswer.Swapped(boolean done) && !done;
+            default -> response instanceof KvResponse.Swapped(boolean done) && !done;
         };
     }
 
     @Override
-    public @Nullable State step(State state, KvCall call, @Nullable KvAnswer answer) {
+    public @Nullable State step(State state, KvCall call, @Nullable KvResponse response) {
         return switch (call) {
             case KvCall.Get get -> {
-                boolean fits = !(answer instanceof KvAnswer.Found(Optional<KvEntry> entry))
+                boolean fits = !(response instanceof KvResponse.Found(Optional<KvEntry> entry))
                         || Objects.equals(state.keys().get(get.key()), entry.orElse(null));
                 yield fits ? state : null;
             }
             case KvCall.ListGroup _ -> {
-                boolean fits = !(answer instanceof KvAnswer.Listed(Map<String, KvEntry> entries))
+                boolean fits = !(response instanceof KvResponse.Listed(Map<String, KvEntry> entries))
                         || state.keys().equals(entries);
                 yield fits ? state : null;
             }
@@ -93,19 +93,19 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
             case KvCall.Delete delete -> removed(state, delete.key());
             case KvCall.Swap swap ->
                 matches(state, swap.key(), swap.expected())
-                        ? swapped(true, answer, set(state, swap.key(), swap.value(), state.floor()))
-                        : swapped(false, answer, state);
+                        ? swapped(true, response, set(state, swap.key(), swap.value(), state.floor()))
+                        : swapped(false, response, state);
             case KvCall.DeleteSwap swap ->
                 // Deleting an absent key succeeds regardless of the index (http-api.md row 86).
                 !state.keys().containsKey(swap.key()) || matches(state, swap.key(), swap.expected())
-                        ? swapped(true, answer, removed(state, swap.key()))
-                        : swapped(false, answer, state);
-            case KvCall.Transaction transaction -> transact(state, transaction, answer);
+                        ? swapped(true, response, removed(state, swap.key()))
+                        : swapped(false, response, state);
+            case KvCall.Transaction transaction -> transact(state, transaction, response);
         };
     }
 
-    private static @Nullable State swapped(boolean fits, @Nullable KvAnswer answer, @Nullable State after) {
-        return answer instanceof KvAnswer.Swapped(boolean done) && done != fits ? null : after;
+    private static @Nullable State swapped(boolean fits, @Nullable KvResponse response, @Nullable State after) {
+        return response instanceof KvResponse.Swapped(boolean done) && done != fits ? null : after;
     }
 
     /** Returns null if the write's index is known and is not higher than those of earlier writes. */
@@ -134,12 +134,12 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
         return Objects.equals(held == null ? null : held.value(), expected == null ? null : expected.value());
     }
 
-    private @Nullable State transact(State before, KvCall.Transaction transaction, @Nullable KvAnswer answer) {
+    private @Nullable State transact(State before, KvCall.Transaction transaction, @Nullable KvResponse response) {
         boolean fits = transaction.steps().stream().allMatch(step -> fits(before, step));
         if (!fits) {
-            return answer instanceof KvAnswer.Committed ? null : before;
+            return response instanceof KvResponse.Committed ? null : before;
         }
-        if (answer instanceof KvAnswer.RolledBack) {
+        if (response instanceof KvResponse.RolledBack) {
             return null;
         }
         State state = before;
@@ -150,11 +150,11 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
             }
             state = after;
         }
-        if (answer instanceof KvAnswer.Committed(Map<String, KvEntry> entries)) {
+        if (response instanceof KvResponse.Committed(Map<String, KvEntry> entries)) {
             Map<String, KvEntry> now = state.keys();
-            boolean told = entries.entrySet().stream()
+            boolean notified = entries.entrySet().stream()
                     .allMatch(entry -> entry.getValue().equals(now.get(entry.getKey())));
-            return told ? state : null;
+            return notified ? state : null;
         }
         return state;
     }
@@ -179,7 +179,7 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
     }
 
     @Override
-    public boolean concerns(Operation<KvCall, KvAnswer> operation, KvCall write) {
+    public boolean concerns(Operation<KvCall, KvResponse> operation, KvCall write) {
         if (operation.input() instanceof KvCall.ListGroup) {
             return true;
         }

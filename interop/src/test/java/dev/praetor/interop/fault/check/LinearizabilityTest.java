@@ -16,22 +16,22 @@ final class LinearizabilityTest {
 
     private static final long SEED = Long.getLong("praetor.seed", 1);
 
-    private static final Linearizability<KvModel.State, KvCall, KvAnswer> KEYS =
+    private static final Linearizability<KvModel.State, KvCall, KvResponse> KEYS =
             new Linearizability<>(new KvModel(), Duration.ofSeconds(5));
-    private static final Linearizability<LockModel.State, LockCall, LockAnswer> LOCKS =
+    private static final Linearizability<LockModel.State, LockCall, LockResponse> LOCKS =
             new Linearizability<>(new LockModel(), Duration.ofSeconds(5));
 
-    private static Operation<KvCall, KvAnswer> put(long from, long to, String value) {
-        return new Operation<>(1, new KvCall.Put("g", "k", value), new KvAnswer.Done(), from, to);
+    private static Operation<KvCall, KvResponse> put(long from, long to, String value) {
+        return new Operation<>(1, new KvCall.Put("g", "k", value), new KvResponse.Done(), from, to);
     }
 
-    private static Operation<KvCall, KvAnswer> get(long from, long to, @Nullable KvEntry shown) {
-        return new Operation<>(2, new KvCall.Get("g", "k"), new KvAnswer.Found(Optional.ofNullable(shown)), from, to);
+    private static Operation<KvCall, KvResponse> get(long from, long to, @Nullable KvEntry shown) {
+        return new Operation<>(2, new KvCall.Get("g", "k"), new KvResponse.Found(Optional.ofNullable(shown)), from, to);
     }
 
-    private static Operation<KvCall, KvAnswer> swap(
+    private static Operation<KvCall, KvResponse> swap(
             long from, long to, @Nullable KvEntry expected, String value, boolean done) {
-        return new Operation<>(3, new KvCall.Swap("g", "k", expected, value), new KvAnswer.Swapped(done), from, to);
+        return new Operation<>(3, new KvCall.Swap("g", "k", expected, value), new KvResponse.Swapped(done), from, to);
     }
 
     private static KvEntry entry(String value, long index) {
@@ -39,25 +39,25 @@ final class LinearizabilityTest {
     }
 
     @SafeVarargs
-    private static void accepts(Operation<KvCall, KvAnswer>... history) {
-        List<Operation<KvCall, KvAnswer>> operations = new ArrayList<>();
-        for (Operation<KvCall, KvAnswer> operation : history) {
+    private static void accepts(Operation<KvCall, KvResponse>... history) {
+        List<Operation<KvCall, KvResponse>> operations = new ArrayList<>();
+        for (Operation<KvCall, KvResponse> operation : history) {
             operations.add(operation);
         }
         assertThat(KEYS.check(operations)).isEmpty();
     }
 
     @SafeVarargs
-    private static void rejects(Operation<KvCall, KvAnswer>... history) {
-        List<Operation<KvCall, KvAnswer>> operations = new ArrayList<>();
-        for (Operation<KvCall, KvAnswer> operation : history) {
+    private static void rejects(Operation<KvCall, KvResponse>... history) {
+        List<Operation<KvCall, KvResponse>> operations = new ArrayList<>();
+        for (Operation<KvCall, KvResponse> operation : history) {
             operations.add(operation);
         }
         assertThat(KEYS.check(operations)).singleElement().isInstanceOf(Verdict.Violation.class);
     }
 
     @Test
-    void acceptsReadsOfEitherValueWhileAWriteIsUnderWay() {
+    void acceptsEitherValueDuringAWrite() {
         accepts(put(0, 10, "a"), put(20, 60, "b"), get(30, 40, entry("a", 7)), get(35, 50, entry("b", 8)));
         accepts(put(0, 10, "a"), put(20, 60, "b"), get(30, 50, entry("b", 8)), get(35, 40, entry("a", 7)));
     }
@@ -78,7 +78,7 @@ final class LinearizabilityTest {
     }
 
     @Test
-    void rejectsValueThatNobodyWrote() {
+    void rejectsValueNeverWritten() {
         rejects(put(0, 10, "a"), get(20, 30, entry("z", 7)));
     }
 
@@ -91,13 +91,13 @@ final class LinearizabilityTest {
     }
 
     @Test
-    void rejectsSwapRefusedWithoutReason() {
+    void rejectsSpuriousSwapFailure() {
         rejects(put(0, 10, "a"), get(11, 12, entry("a", 7)), swap(20, 40, entry("a", 7), "b", false));
     }
 
     @Test
-    void writeWithoutAnswerMayTakePlaceLateOrNever() {
-        Operation<KvCall, KvAnswer> lost = Operation.open(9, new KvCall.Put("g", "k", "late"), 5);
+    void unacknowledgedWriteMayApplyLateOrNever() {
+        Operation<KvCall, KvResponse> lost = Operation.open(9, new KvCall.Put("g", "k", "late"), 5);
         accepts(put(0, 10, "a"), lost, get(20, 30, entry("a", 7)), get(900, 910, entry("late", 9)));
         accepts(put(0, 10, "a"), lost, get(20, 30, entry("a", 7)), get(900, 910, entry("a", 7)));
         rejects(put(0, 10, "a"), lost, get(20, 30, entry("late", 9)), get(900, 910, entry("a", 7)));
@@ -124,15 +124,15 @@ final class LinearizabilityTest {
     void rejectsHalfATransaction() {
         KvCall both =
                 new KvCall.Transaction("g", List.of(new KvCall.Step.Write("k", "a"), new KvCall.Step.Write("l", "b")));
-        Operation<KvCall, KvAnswer> written =
-                new Operation<>(1, both, new KvAnswer.Committed(Map.of("k", entry("a", 7), "l", entry("b", 7))), 0, 30);
-        Operation<KvCall, KvAnswer> half =
-                new Operation<>(2, new KvCall.ListGroup("g"), new KvAnswer.Listed(Map.of("k", entry("a", 7))), 10, 20);
+        Operation<KvCall, KvResponse> written = new Operation<>(
+                1, both, new KvResponse.Committed(Map.of("k", entry("a", 7), "l", entry("b", 7))), 0, 30);
+        Operation<KvCall, KvResponse> half = new Operation<>(
+                2, new KvCall.ListGroup("g"), new KvResponse.Listed(Map.of("k", entry("a", 7))), 10, 20);
         rejects(written, half);
-        Operation<KvCall, KvAnswer> whole = new Operation<>(
+        Operation<KvCall, KvResponse> whole = new Operation<>(
                 2,
                 new KvCall.ListGroup("g"),
-                new KvAnswer.Listed(Map.of("k", entry("a", 7), "l", entry("b", 7))),
+                new KvResponse.Listed(Map.of("k", entry("a", 7), "l", entry("b", 7))),
                 10,
                 20);
         accepts(written, whole);
@@ -141,46 +141,47 @@ final class LinearizabilityTest {
     }
 
     @Test
-    void partsAreJudgedByThemselves() {
-        Operation<KvCall, KvAnswer> elsewhere = new Operation<>(
-                2, new KvCall.Get("other", "k"), new KvAnswer.Found(Optional.of(entry("a", 7))), 20, 30);
-        List<Verdict<KvCall, KvAnswer>> verdicts =
+    void checksPartitionsIndependently() {
+        Operation<KvCall, KvResponse> elsewhere = new Operation<>(
+                2, new KvCall.Get("other", "k"), new KvResponse.Found(Optional.of(entry("a", 7))), 20, 30);
+        List<Verdict<KvCall, KvResponse>> verdicts =
                 KEYS.check(List.of(put(0, 10, "a"), get(12, 14, entry("a", 7)), elsewhere));
         assertThat(verdicts)
                 .singleElement()
-                .satisfies(verdict -> assertThat(Story.of(verdict))
+                .satisfies(verdict -> assertThat(Report.of(verdict))
                         .contains("part other")
                         .contains("get k -> Found[entry=Optional[a@7]]"));
     }
 
     @Test
-    void acceptsWhatARightStoreGave() {
+    void acceptsHistoriesOfACorrectStore() {
         SplittableRandom random = new SplittableRandom(SEED);
         for (int round = 0; round < 300; round++) {
             int keys = 1 + random.nextInt(3);
             KvHistories histories = new KvHistories(random.split(), keys, 1 + random.nextInt(8), 0.04);
-            List<Operation<KvCall, KvAnswer>> history = histories.make(20 + random.nextInt(120));
+            List<Operation<KvCall, KvResponse>> history = histories.create(20 + random.nextInt(120));
             assertThat(KEYS.check(history))
                     .as("round %d, seed %d", round, SEED)
-                    .allSatisfy(
-                            verdict -> assertThat(verdict).as(Story.of(verdict)).isInstanceOf(Verdict.Undecided.class));
+                    .allSatisfy(verdict ->
+                            assertThat(verdict).as(Report.of(verdict)).isInstanceOf(Verdict.Undecided.class));
         }
     }
 
     @Test
     void decidesLongHistoriesWithManyClients() {
-        List<Operation<KvCall, KvAnswer>> history = new KvHistories(new SplittableRandom(SEED), 2, 6, 0.002).make(2000);
+        List<Operation<KvCall, KvResponse>> history =
+                new KvHistories(new SplittableRandom(SEED), 2, 6, 0.002).create(2000);
         assertThat(KEYS.check(history)).as("seed %d", SEED).isEmpty();
     }
 
     /** Adds a read of a value that was definitely overwritten before the read began. */
     @Test
-    void rejectsARightHistoryWithOneStaleRead() {
+    void rejectsAValidHistoryWithOneStaleRead() {
         SplittableRandom random = new SplittableRandom(SEED);
         int mutated = 0;
         for (int round = 0; round < 40; round++) {
-            List<Operation<KvCall, KvAnswer>> history = new KvHistories(random.split(), 1, 4, 0.02).make(30);
-            List<Operation<KvCall, KvAnswer>> broken = withStaleRead(history, random);
+            List<Operation<KvCall, KvResponse>> history = new KvHistories(random.split(), 1, 4, 0.02).create(30);
+            List<Operation<KvCall, KvResponse>> broken = withStaleRead(history, random);
             if (broken != null) {
                 mutated++;
                 assertThat(KEYS.check(broken))
@@ -192,17 +193,17 @@ final class LinearizabilityTest {
         assertThat(mutated).isGreaterThan(20);
     }
 
-    private static @Nullable List<Operation<KvCall, KvAnswer>> withStaleRead(
-            List<Operation<KvCall, KvAnswer>> history, SplittableRandom random) {
-        List<Operation<KvCall, KvAnswer>> puts = history.stream()
+    private static @Nullable List<Operation<KvCall, KvResponse>> withStaleRead(
+            List<Operation<KvCall, KvResponse>> history, SplittableRandom random) {
+        List<Operation<KvCall, KvResponse>> puts = history.stream()
                 .filter(operation -> operation.completed() && operation.input() instanceof KvCall.Put)
                 .toList();
-        for (Operation<KvCall, KvAnswer> old : puts) {
-            for (Operation<KvCall, KvAnswer> newer : puts) {
+        for (Operation<KvCall, KvResponse> old : puts) {
+            for (Operation<KvCall, KvResponse> newer : puts) {
                 if (newer.callNanos() > old.returnNanos()) {
                     String value = ((KvCall.Put) old.input()).value();
                     long called = newer.returnNanos() + 1 + random.nextLong(3000);
-                    List<Operation<KvCall, KvAnswer>> broken = new ArrayList<>(history);
+                    List<Operation<KvCall, KvResponse>> broken = new ArrayList<>(history);
                     broken.add(get(called, called + 2000, entry(value, 1_000_000)));
                     return broken;
                 }
@@ -212,8 +213,8 @@ final class LinearizabilityTest {
     }
 
     @Test
-    void counterexampleLeavesOutWhatIsNotNeeded() {
-        List<Operation<KvCall, KvAnswer>> history = new ArrayList<>();
+    void counterexampleIsMinimized() {
+        List<Operation<KvCall, KvResponse>> history = new ArrayList<>();
         for (int number = 0; number < 6; number++) {
             long begin = 100L * number;
             history.add(put(begin, begin + 10, "old" + number));
@@ -223,25 +224,25 @@ final class LinearizabilityTest {
         history.add(get(1000, 1010, entry("old4", 14)));
         history.add(get(1100, 1110, entry("old5", 15)));
         assertThat(KEYS.check(history)).singleElement().satisfies(verdict -> {
-            Verdict.Violation<KvCall, KvAnswer> violation = (Verdict.Violation<KvCall, KvAnswer>) verdict;
+            Verdict.Violation<KvCall, KvResponse> violation = (Verdict.Violation<KvCall, KvResponse>) verdict;
             assertThat(violation.kept())
-                    .as(Story.of(verdict))
+                    .as(Report.of(verdict))
                     .contains(get(1000, 1010, entry("old4", 14)))
                     .doesNotContain(get(1100, 1110, entry("old5", 15)))
                     .hasSizeLessThan(9);
         });
     }
 
-    private static Operation<LockCall, LockAnswer> acquire(long from, long to, String session, boolean done) {
-        return new Operation<>(1, new LockCall.Acquire("l", session), new LockAnswer.Changed(done), from, to);
+    private static Operation<LockCall, LockResponse> acquire(long from, long to, String session, boolean done) {
+        return new Operation<>(1, new LockCall.Acquire("l", session), new LockResponse.Changed(done), from, to);
     }
 
-    private static Operation<LockCall, LockAnswer> release(long from, long to, String session, boolean done) {
-        return new Operation<>(1, new LockCall.Release("l", session), new LockAnswer.Changed(done), from, to);
+    private static Operation<LockCall, LockResponse> release(long from, long to, String session, boolean done) {
+        return new Operation<>(1, new LockCall.Release("l", session), new LockResponse.Changed(done), from, to);
     }
 
-    private static Operation<LockCall, LockAnswer> look(long from, long to, String holder, long index) {
-        return new Operation<>(2, new LockCall.Look("l"), new LockAnswer.Holder(holder, index), from, to);
+    private static Operation<LockCall, LockResponse> check(long from, long to, String holder, long index) {
+        return new Operation<>(2, new LockCall.Look("l"), new LockResponse.Holder(holder, index), from, to);
     }
 
     @Test
@@ -252,12 +253,12 @@ final class LinearizabilityTest {
                         acquire(0, 10, "s", true),
                         release(15, 25, "s", true),
                         acquire(20, 30, "t", true),
-                        look(40, 50, "t", 2))))
+                        check(40, 50, "t", 2))))
                 .isEmpty();
     }
 
     @Test
-    void rejectsLockRefusedThoughFree() {
+    void rejectsFailureToAcquireAFreeLock() {
         assertThat(LOCKS.check(
                         List.of(acquire(0, 10, "s", true), release(20, 30, "s", true), acquire(40, 50, "t", false))))
                 .hasSize(1);
@@ -265,39 +266,40 @@ final class LinearizabilityTest {
 
     @Test
     void rejectsLockThatWasLost() {
-        assertThat(LOCKS.check(List.of(acquire(0, 10, "s", true), look(20, 30, "", 1))))
+        assertThat(LOCKS.check(List.of(acquire(0, 10, "s", true), check(20, 30, "", 1))))
                 .hasSize(1);
         assertThat(LOCKS.check(List.of(acquire(0, 10, "s", true), release(20, 30, "s", false))))
                 .hasSize(1);
         assertThat(LOCKS.check(List.of(
                         acquire(0, 10, "s", true),
                         Operation.open(2, new LockCall.Destroy("l", "s"), 5),
-                        look(20, 30, "", 1))))
+                        check(20, 30, "", 1))))
                 .isEmpty();
     }
 
     @Test
     void rejectsLockTakenTwiceByOneCall() {
-        assertThat(LOCKS.check(List.of(acquire(0, 10, "s", true), release(20, 30, "s", true), look(40, 50, "", 2))))
+        assertThat(LOCKS.check(List.of(acquire(0, 10, "s", true), release(20, 30, "s", true), check(40, 50, "", 2))))
                 .hasSize(1);
     }
 
     @Test
     void rejectsLockTakenForADestroyedSession() {
-        Operation<LockCall, LockAnswer> destroyed =
-                new Operation<>(1, new LockCall.Destroy("l", "s"), new LockAnswer.Destroyed(), 0, 10);
+        Operation<LockCall, LockResponse> destroyed =
+                new Operation<>(1, new LockCall.Destroy("l", "s"), new LockResponse.Destroyed(), 0, 10);
         assertThat(LOCKS.check(List.of(destroyed, acquire(20, 30, "s", true)))).hasSize(1);
         assertThat(LOCKS.check(List.of(
                         destroyed,
-                        new Operation<>(1, new LockCall.Acquire("l", "s"), new LockAnswer.NoSuchSession(), 20, 30))))
+                        new Operation<>(1, new LockCall.Acquire("l", "s"), new LockResponse.NoSuchSession(), 20, 30))))
                 .isEmpty();
     }
 
     @Test
     void searchThatTakesTooLongIsUndecided() {
-        Linearizability<KvModel.State, KvCall, KvAnswer> hurried =
+        Linearizability<KvModel.State, KvCall, KvResponse> hurried =
                 new Linearizability<>(new KvModel(), Duration.ofMillis(-1));
-        List<Operation<KvCall, KvAnswer>> history = new KvHistories(new SplittableRandom(SEED), 1, 8, 0.3).make(3000);
+        List<Operation<KvCall, KvResponse>> history =
+                new KvHistories(new SplittableRandom(SEED), 1, 8, 0.3).create(3000);
         assertThat(hurried.check(history)).singleElement().isInstanceOf(Verdict.Undecided.class);
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Models a lock without lock-delay (semantics.md section 2). It has one holder at a time, and its LockIndex counts
  * acquisitions.
  */
-public final class LockModel implements Model<LockModel.State, LockCall, LockAnswer> {
+public final class LockModel implements Model<LockModel.State, LockCall, LockResponse> {
 
     /**
      * The state of a lock.
@@ -32,43 +32,43 @@ public final class LockModel implements Model<LockModel.State, LockCall, LockAns
     }
 
     @Override
-    public boolean idle(LockCall call, @Nullable LockAnswer answer) {
+    public boolean idle(LockCall call, @Nullable LockResponse response) {
         return call instanceof LockCall.Look
-                || answer instanceof LockAnswer.NoSuchSession
-                || answer instanceof LockAnswer.Changed(boolean done) && !done;
+                || response instanceof LockResponse.NoSuchSession
+                || response instanceof LockResponse.Changed(boolean done) && !done;
     }
 
     @Override
-    public @Nullable State step(State state, LockCall call, @Nullable LockAnswer answer) {
+    public @Nullable State step(State state, LockCall call, @Nullable LockResponse response) {
         return switch (call) {
-            case LockCall.Acquire acquire -> acquire(state, acquire.session(), answer);
+            case LockCall.Acquire acquire -> acquire(state, acquire.session(), response);
             case LockCall.Release release -> {
                 boolean fits = state.holder().equals(release.session());
-                yield changed(fits, answer, state, new State("", state.taken(), state.destroyed()));
+                yield changed(fits, response, state, new State("", state.taken(), state.destroyed()));
             }
             case LockCall.Destroy destroy -> destroy(state, destroy.session());
             case LockCall.Look _ -> {
-                boolean fits = !(answer instanceof LockAnswer.Holder holder)
+                boolean fits = !(response instanceof LockResponse.Holder holder)
                         || holder.session().equals(state.holder()) && holder.lockIndex() == state.taken();
                 yield fits ? state : null;
             }
         };
     }
 
-    private static @Nullable State acquire(State state, String session, @Nullable LockAnswer answer) {
+    private static @Nullable State acquire(State state, String session, @Nullable LockResponse response) {
         boolean gone = state.destroyed().contains(session);
-        if (answer instanceof LockAnswer.NoSuchSession || gone) {
-            return gone && !(answer instanceof LockAnswer.Changed) ? state : null;
+        if (response instanceof LockResponse.NoSuchSession || gone) {
+            return gone && !(response instanceof LockResponse.Changed) ? state : null;
         }
         if (state.holder().equals(session)) {
-            return changed(true, answer, state, state);
+            return changed(true, response, state, state);
         }
         return changed(
-                state.holder().isEmpty(), answer, state, new State(session, state.taken() + 1, state.destroyed()));
+                state.holder().isEmpty(), response, state, new State(session, state.taken() + 1, state.destroyed()));
     }
 
-    private static @Nullable State changed(boolean fits, @Nullable LockAnswer answer, State before, State after) {
-        if (answer instanceof LockAnswer.Changed(boolean done) && done != fits) {
+    private static @Nullable State changed(boolean fits, @Nullable LockResponse response, State before, State after) {
+        if (response instanceof LockResponse.Changed(boolean done) && done != fits) {
             return null;
         }
         return fits ? after : before;
@@ -81,7 +81,7 @@ public final class LockModel implements Model<LockModel.State, LockCall, LockAns
     }
 
     @Override
-    public boolean concerns(Operation<LockCall, LockAnswer> operation, LockCall write) {
+    public boolean concerns(Operation<LockCall, LockResponse> operation, LockCall write) {
         return operation.input().lock().equals(write.lock());
     }
 }

@@ -25,7 +25,7 @@ public record Operation<I, O>(int client, I input, @Nullable O output, long call
     }
 
     /** Returns this operation with its response removed. */
-    public Operation<I, O> withoutAnswer() {
+    public Operation<I, O> withoutResponse() {
         return open(client, input, callNanos);
     }
 }

@@ -28,19 +28,19 @@ final class Reduction<S, I, O> {
     /** The total time limit. Stopping early leaves a longer but still valid counterexample. */
     private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final Linearizability<S, I, O> judge;
+    private final Linearizability<S, I, O> evaluate;
     private final long deadlineNanos = System.nanoTime() + LIMIT_NANOS;
     private List<Operation<I, O>> operations;
 
-    Reduction(Linearizability<S, I, O> judge, List<Operation<I, O>> operations) {
-        this.judge = judge;
+    Reduction(Linearizability<S, I, O> evaluate, List<Operation<I, O>> operations) {
+        this.evaluate = evaluate;
         this.operations = operations;
     }
 
     List<Operation<I, O>> run() {
-        cutBehindFirstBreak();
-        inChunks(operation -> judge.model().idle(operation.input(), operation.output()), this::without);
-        inChunks(operation -> !judge.model().idle(operation.input(), operation.output()), this::withoutAnswers);
+        truncateAtFirstViolation();
+        inChunks(operation -> evaluate.model().idle(operation.input(), operation.output()), this::without);
+        inChunks(operation -> !evaluate.model().idle(operation.input(), operation.output()), this::withoutResponses);
         return operations.stream()
                 .sorted(Comparator.comparingLong(Operation::callNanos))
                 .toList();
@@ -58,14 +58,14 @@ final class Reduction<S, I, O> {
                 Set<Operation<I, O>> chunk = Collections.newSetFromMap(new IdentityHashMap<>());
                 chunk.addAll(all.subList(from, Math.min(all.size(), from + size)));
                 List<Operation<I, O>> smaller = change.apply(chunk);
-                if (System.nanoTime() < deadlineNanos && judge.quicklyBroken(smaller)) {
+                if (System.nanoTime() < deadlineNanos && evaluate.quicklyBroken(smaller)) {
                     operations = smaller;
                 }
             }
         }
     }
 
-    private void cutBehindFirstBreak() {
+    private void truncateAtFirstViolation() {
         List<Long> returns = operations.stream()
                 .filter(Operation::completed)
                 .map(Operation::returnNanos)
@@ -75,7 +75,7 @@ final class Reduction<S, I, O> {
         int broken = returns.size() - 1;
         while (whole + 1 < broken) {
             int middle = (whole + broken) >>> 1;
-            if (judge.quicklyBroken(until(returns.get(middle)))) {
+            if (evaluate.quicklyBroken(until(returns.get(middle)))) {
                 broken = middle;
             } else {
                 whole = middle;
@@ -93,7 +93,7 @@ final class Reduction<S, I, O> {
             if (operation.returnNanos() <= nanos) {
                 known.add(operation);
             } else if (operation.callNanos() <= nanos) {
-                known.add(operation.withoutAnswer());
+                known.add(operation.withoutResponse());
             }
         }
         return known;
@@ -105,9 +105,9 @@ final class Reduction<S, I, O> {
                 .toList();
     }
 
-    private List<Operation<I, O>> withoutAnswers(Set<Operation<I, O>> unanswered) {
+    private List<Operation<I, O>> withoutResponses(Set<Operation<I, O>> unanswered) {
         List<Operation<I, O>> changed = operations.stream()
-                .map(operation -> unanswered.contains(operation) ? operation.withoutAnswer() : operation)
+                .map(operation -> unanswered.contains(operation) ? operation.withoutResponse() : operation)
                 .toList();
         // Drop unanswered writes that no response depends on, directly or transitively.
         Set<Operation<I, O>> needed = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -117,7 +117,7 @@ final class Reduction<S, I, O> {
             List<Operation<I, O>> more = changed.stream()
                     .filter(operation -> !needed.contains(operation))
                     .filter(operation ->
-                            needed.stream().anyMatch(other -> judge.model().concerns(other, operation.input())))
+                            needed.stream().anyMatch(other -> evaluate.model().concerns(other, operation.input())))
                     .toList();
             grown = needed.addAll(more);
         }

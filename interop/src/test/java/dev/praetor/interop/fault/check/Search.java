@@ -154,7 +154,7 @@ final class Search<S, I, O> {
             int number = event % 2 == 0 && event != end ? event / 2 : openCandidate(openNumber);
             if (number < 0) {
                 remember(completed.size() - left);
-                Choice<S> back = takeBack();
+                Choice<S> back = revert();
                 if (back == null) {
                     return End.NONE;
                 }
@@ -233,7 +233,7 @@ final class Search<S, I, O> {
         }
     }
 
-    private @Nullable Choice<S> takeBack() {
+    private @Nullable Choice<S> revert() {
         while (!choices.isEmpty()) {
             Choice<S> choice = choices.pop();
             int number = choice.number();

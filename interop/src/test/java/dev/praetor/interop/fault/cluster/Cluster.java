@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Cluster implements Closeable {
 
     private static final Duration START_LIMIT = Duration.ofMinutes(3);
-    private static final Duration PATIENCE = Duration.ofSeconds(12);
+    private static final Duration TIMEOUT = Duration.ofSeconds(12);
     private static final Duration CALL_LIMIT = Duration.ofSeconds(3);
 
     private final Layout layout;
@@ -43,7 +43,7 @@ public final class Cluster implements Closeable {
     private final ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("fault-timers").factory());
     private volatile List<ServerProcess> servers = List.of();
-    private int made;
+    private int created;
 
     private Cluster(
             Layout layout,
@@ -64,7 +64,7 @@ public final class Cluster implements Closeable {
     /** Creates and starts all servers, and waits until they accept writes. */
     public static Cluster start(Layout layout, Path directory) throws IOException {
         FaultLibrary library = library(layout, directory);
-        return start(new Cluster(layout, directory, library, layout.network() ? Network.make() : null, 0, true));
+        return start(new Cluster(layout, directory, library, layout.network() ? Network.create() : null, 0, true));
     }
 
     /** Starts a cluster in one site of an existing network. The caller closes the network. */
@@ -94,8 +94,8 @@ public final class Cluster implements Closeable {
     }
 
     /** Returns the reason this machine cannot create a network, or an empty string if it can. */
-    public static String networkRefusal() {
-        return Network.refusal();
+    public static String networkUnavailableReason() {
+        return Network.rejection();
     }
 
     private List<String> joinAddresses(int count) {
@@ -110,11 +110,11 @@ public final class Cluster implements Closeable {
     }
 
     private ServerProcess add(List<String> flags) throws IOException {
-        int number = ++made;
+        int number = ++created;
         Path own = Files.createDirectories(directory.resolve("s" + number));
-        Place place;
+        Host place;
         if (network == null) {
-            place = new LoopbackPlace(loopback(number), loopbackPorts(), Files.createDirectories(own.resolve("data")));
+            place = new LoopbackHost(loopback(number), loopbackPorts(), Files.createDirectories(own.resolve("data")));
         } else {
             place = network.place(Network.address(site, number), own, layout.diskMegabytes());
         }
@@ -183,7 +183,7 @@ public final class Cluster implements Closeable {
      * Returns whether disk and clock faults can be injected into every server: the library was compiled and is
      * intercepting syncs.
      */
-    public boolean hasDisksInHand() {
+    public boolean controlsDisks() {
         return servers.stream()
                 .allMatch(server ->
                         server.faults().isPresent() && server.faults().get().syncs() > 0);
@@ -195,13 +195,13 @@ public final class Cluster implements Closeable {
     }
 
     /** Returns a new connection to a server. */
-    public HttpLine line(ServerProcess server) {
+    public HttpConnection line(ServerProcess server) {
         return line(server, "");
     }
 
     /** Returns a new connection whose requests target the given datacenter, or the server's own if it is empty. */
-    public HttpLine line(ServerProcess server, String datacenter) {
-        return new HttpLine(server.http(), datacenter, CALL_LIMIT, timers);
+    public HttpConnection line(ServerProcess server, String datacenter) {
+        return new HttpConnection(server.http(), datacenter, CALL_LIMIT, timers);
     }
 
     /** Returns the server that the most servers report as the leader. */
@@ -209,7 +209,7 @@ public final class Cluster implements Closeable {
         Map<String, Integer> votes = new HashMap<>();
         for (ServerProcess server : servers) {
             if (server.isAlive()) {
-                try (HttpLine line = line(server)) {
+                try (HttpConnection line = line(server)) {
                     String named = line.get("/v1/status/leader")
                             .body()
                             .replace("\"", "")
@@ -240,13 +240,13 @@ public final class Cluster implements Closeable {
      * after a few seconds, as an operator might.
      */
     public Duration awaitWritable(Duration limit) throws IOException {
-        long began = System.nanoTime();
-        boolean told = false;
+        long started = System.nanoTime();
+        boolean notified = false;
         for (ServerProcess server : servers) {
-            try (HttpLine line = line(server)) {
-                if (!isWritableWithin(server, line, told ? limit : PATIENCE)) {
-                    told = true;
-                    tellToJoin();
+            try (HttpConnection line = line(server)) {
+                if (!isWritableWithin(server, line, notified ? limit : TIMEOUT)) {
+                    notified = true;
+                    requestJoin();
                     if (!isWritableWithin(server, line, limit)) {
                         throw new IOException(server.name() + " accepts no write within " + limit + "; its log ends:\n"
                                 + logEnd(server));
@@ -254,14 +254,14 @@ public final class Cluster implements Closeable {
                 }
             }
             if (!server.isAlive()) {
-                throw new IOException(server.name() + " ended with status "
+                throw new IOException(server.name() + " exited with status "
                         + server.exit().orElse(-1) + "; its log ends:\n" + logEnd(server));
             }
         }
-        return Duration.ofNanos(System.nanoTime() - began);
+        return Duration.ofNanos(System.nanoTime() - started);
     }
 
-    private static boolean isWritableWithin(ServerProcess server, HttpLine line, Duration limit) {
+    private static boolean isWritableWithin(ServerProcess server, HttpConnection line, Duration limit) {
         try {
             Awaitility.await()
                     .atMost(limit)
@@ -274,10 +274,10 @@ public final class Cluster implements Closeable {
         }
     }
 
-    private void tellToJoin() {
+    private void requestJoin() {
         for (ServerProcess server : servers) {
             for (ServerProcess other : servers) {
-                try (HttpLine line = line(server)) {
+                try (HttpConnection line = line(server)) {
                     line.put("/v1/agent/join/" + other.serfAddress(), "");
                 } catch (IOException silent) {
                     // Try the next server.
@@ -286,7 +286,7 @@ public final class Cluster implements Closeable {
         }
     }
 
-    private static boolean accepts(HttpLine line) {
+    private static boolean accepts(HttpConnection line) {
         try {
             return line.put("/v1/kv/fault-probe", "").ok();
         } catch (IOException notYet) {

@@ -96,7 +96,7 @@ public final class DiskAndClock {
     }
 
     /** Undoes {@link #lieAboutSyncs}. */
-    public void tellTheTruth() {
+    public void stopLyingAboutSyncs() {
         words.putLong(SYNC_LIES, 0);
     }
 

@@ -12,9 +12,9 @@ public record FaultLibrary(Path file) {
 
     /** Compiles the library. Prints a notice and returns empty if there is no C compiler. */
     public static Optional<FaultLibrary> compile(Path directory) throws IOException {
-        Optional<Path> library = SourceInC.compile(directory, "faults.c", "libfaults.so", "-shared", "-fPIC", "-ldl");
+        Optional<Path> library = CCompiler.compile(directory, "faults.c", "libfaults.so", "-shared", "-fPIC", "-ldl");
         if (library.isEmpty()) {
-            System.err.println("SKIPPED, faults of disks and clocks: " + SourceInC.NO_COMPILER);
+            System.err.println("SKIPPED, faults of disks and clocks: " + CCompiler.NO_COMPILER);
         }
         return library.map(FaultLibrary::new);
     }

@@ -21,17 +21,17 @@ final class Network implements Closeable {
     private static final String ROUTER_ADDRESS = "10.77.255.254";
     private static final int SERVER_PORT = 8300;
 
-    private final Holder router;
-    private final List<Holder> holders = new ArrayList<>();
+    private final NamespaceHolder router;
+    private final List<NamespaceHolder> holders = new ArrayList<>();
     private final Set<String> cuts = new HashSet<>();
 
-    private Network(Holder router) {
+    private Network(NamespaceHolder router) {
         this.router = router;
     }
 
     /** Creates an empty network. Fails if namespaces are not allowed. */
-    static Network make() throws IOException {
-        Network network = new Network(Holder.root());
+    static Network create() throws IOException {
+        Network network = new Network(NamespaceHolder.root());
         try {
             network.router.run("sh", "-c", "echo 1 >/proc/sys/net/ipv4/ip_forward");
         } catch (IOException failure) {
@@ -42,7 +42,7 @@ final class Network implements Closeable {
     }
 
     /** Returns the reason this machine cannot create a network, or an empty string if it can. */
-    static String refusal() {
+    static String rejection() {
         for (String program : List.of("unshare", "nsenter", "ip")) {
             if (!Programs.isInstalled(program)) {
                 if (Prerequisites.isCi()) {
@@ -51,7 +51,7 @@ final class Network implements Closeable {
                 return "this machine has no program '" + program + "'";
             }
         }
-        try (Network network = make()) {
+        try (Network network = create()) {
             network.attach(address(0, 1));
             return "";
         } catch (IOException failure) {
@@ -69,8 +69,8 @@ final class Network implements Closeable {
         return "10.77." + site + "." + server;
     }
 
-    private Holder attach(String address) throws IOException {
-        Holder holder = router.child();
+    private NamespaceHolder attach(String address) throws IOException {
+        NamespaceHolder holder = router.child();
         holders.add(holder);
         String cable = "s" + holders.size();
         router.run(
@@ -102,14 +102,14 @@ final class Network implements Closeable {
      * @param directory a short path, because Unix socket paths are limited to 107 bytes
      * @param diskMegabytes the size of a private tmpfs that can be filled, or 0 for a plain directory
      */
-    Place place(String address, Path directory, int diskMegabytes) throws IOException {
-        Holder holder = attach(address);
+    Host place(String address, Path directory, int diskMegabytes) throws IOException {
+        NamespaceHolder holder = attach(address);
         Path data = directory.resolve("data");
         Files.createDirectories(data);
         if (diskMegabytes > 0) {
             holder.run("mount", "-t", "tmpfs", "-o", "size=" + diskMegabytes + "m", "disk", data.toString());
         }
-        return new NamespacePlace(
+        return new NamespaceHost(
                 holder,
                 address,
                 Map.of("http", SERVER_PORT + 200, "server", SERVER_PORT, "serf_lan", 8301, "serf_wan", 8302),
@@ -117,9 +117,9 @@ final class Network implements Closeable {
                 diskMegabytes > 0);
     }
 
-    /** Creates a WAN link between two sites. The caller closes it. See {@link WideLine#lay}. */
-    WideLine layWideLine(Path program, int site, int other, long seed) throws IOException {
-        return WideLine.lay(router, program, range(site), range(other), seed);
+    /** Creates a WAN link between two sites. The caller closes it. See {@link WanLink#lay}. */
+    WanLink createWanLink(Path program, int site, int other, long seed) throws IOException {
+        return WanLink.lay(router, program, range(site), range(other), seed);
     }
 
     /** Starts dropping all packets from one address or range to another. */
@@ -140,7 +140,7 @@ final class Network implements Closeable {
 
     @Override
     public void close() throws IOException {
-        for (Holder holder : holders) {
+        for (NamespaceHolder holder : holders) {
             holder.close();
         }
         router.close();

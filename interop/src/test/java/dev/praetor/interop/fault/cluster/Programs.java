@@ -14,7 +14,7 @@ final class Programs {
 
     static boolean isInstalled(String name) {
         return Stream.of(System.getenv("PATH").split(":", -1))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, name)));
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, name)));
     }
 
     /** Runs a program and returns its output. Throws if the exit status is nonzero. */

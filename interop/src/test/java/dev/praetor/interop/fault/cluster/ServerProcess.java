@@ -25,7 +25,7 @@ public final class ServerProcess implements Closeable {
 
     private final String name;
     private final Path directory;
-    private final Place place;
+    private final Host place;
     private final @Nullable DiskAndClock faults;
     private final List<String> flags;
     private final int raftMultiplier;
@@ -42,7 +42,7 @@ public final class ServerProcess implements Closeable {
     ServerProcess(
             String name,
             Path directory,
-            Place place,
+            Host place,
             @Nullable DiskAndClock faults,
             List<String> flags,
             int raftMultiplier,
@@ -91,7 +91,7 @@ public final class ServerProcess implements Closeable {
 
     /** Returns the server's private disk, if it has one. */
     public Optional<OwnDisk> ownDisk() {
-        return place instanceof NamespacePlace namespace && namespace.hasOwnDisk()
+        return place instanceof NamespaceHost namespace && namespace.hasOwnDisk()
                 ? Optional.of(namespace::fill)
                 : Optional.empty();
     }

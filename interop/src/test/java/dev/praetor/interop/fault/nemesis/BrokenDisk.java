@@ -19,22 +19,22 @@ record BrokenDisk(Victim victim, boolean full) implements Nemesis {
 
     @Override
     public boolean fits(Cluster cluster) {
-        return victim.existsAmong(cluster.servers().size()) && cluster.hasDisksInHand();
+        return victim.existsAmong(cluster.servers().size()) && cluster.controlsDisks();
     }
 
     @Override
-    public void strike(Cluster cluster, Moment moment) throws IOException {
-        for (ServerProcess server : victim.of(cluster, moment.random())) {
+    public void strike(Cluster cluster, FaultContext instant) throws IOException {
+        for (ServerProcess server : victim.of(cluster, instant.random())) {
             DiskAndClock disk = server.faults().orElseThrow();
-            moment.say((full ? "full" : "failing") + " disk of " + server.name());
+            instant.print((full ? "full" : "failing") + " disk of " + server.name());
             if (full) {
                 disk.fill();
             } else {
                 disk.failSyncs();
             }
             int status = server.awaitExit();
-            moment.say(server.name() + " ended with status " + status);
-            moment.last(Duration.ZERO, Duration.ofSeconds(1));
+            instant.print(server.name() + " exited with status " + status);
+            instant.last(Duration.ZERO, Duration.ofSeconds(1));
             disk.heal();
             server.start();
         }

@@ -19,21 +19,21 @@ record ClockJumps() implements Nemesis {
 
     @Override
     public boolean fits(Cluster cluster) {
-        return cluster.hasDisksInHand();
+        return cluster.controlsDisks();
     }
 
     @Override
-    public void strike(Cluster cluster, Moment moment) throws IOException {
-        SplittableRandom random = moment.random();
+    public void strike(Cluster cluster, FaultContext instant) throws IOException {
+        SplittableRandom random = instant.random();
         for (int jump = 0; jump < 3; jump++) {
             for (ServerProcess server : cluster.servers()) {
                 Duration by = Duration.ofSeconds(SECONDS[random.nextInt(SECONDS.length)])
                         .plusMillis(random.nextInt(1000))
                         .multipliedBy(random.nextBoolean() ? 1 : -1);
-                moment.say("clock of " + server.name() + " is wrong by " + by);
+                instant.print("clock of " + server.name() + " is wrong by " + by);
                 server.faults().orElseThrow().shiftClock(by);
             }
-            moment.last(Duration.ofMillis(300), Duration.ofSeconds(2));
+            instant.last(Duration.ofMillis(300), Duration.ofSeconds(2));
         }
         cluster.servers().forEach(server -> server.faults().ifPresent(DiskAndClock::heal));
     }

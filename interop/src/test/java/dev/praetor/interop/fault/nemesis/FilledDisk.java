@@ -21,13 +21,13 @@ record FilledDisk(Victim victim) implements Nemesis {
     }
 
     @Override
-    public void strike(Cluster cluster, Moment moment) throws IOException {
-        for (ServerProcess server : victim.of(cluster, moment.random())) {
-            moment.say("disk of " + server.name() + " is filled");
+    public void strike(Cluster cluster, FaultContext instant) throws IOException {
+        for (ServerProcess server : victim.of(cluster, instant.random())) {
+            instant.print("disk of " + server.name() + " is filled");
             server.ownDisk().orElseThrow().fill(true);
             int status = server.awaitExit();
-            moment.say(server.name() + " ended with status " + status);
-            moment.last(Duration.ZERO, Duration.ofSeconds(1));
+            instant.print(server.name() + " exited with status " + status);
+            instant.last(Duration.ZERO, Duration.ofSeconds(1));
             server.ownDisk().orElseThrow().fill(false);
             server.start();
         }

@@ -20,13 +20,13 @@ record Kill(Victim victim) implements Nemesis {
     }
 
     @Override
-    public void strike(Cluster cluster, Moment moment) throws IOException {
-        List<ServerProcess> victims = victim.of(cluster, moment.random());
+    public void strike(Cluster cluster, FaultContext instant) throws IOException {
+        List<ServerProcess> victims = victim.of(cluster, instant.random());
         for (ServerProcess server : victims) {
-            moment.say("kill -9 " + server.name());
+            instant.print("kill -9 " + server.name());
             server.kill();
         }
-        moment.last(Duration.ofMillis(100), Duration.ofSeconds(4));
+        instant.last(Duration.ofMillis(100), Duration.ofSeconds(4));
         for (ServerProcess server : victims) {
             server.start();
         }

@@ -1,7 +1,7 @@
 package dev.praetor.interop.fault.nemesis;
 
 import dev.praetor.interop.fault.cluster.Cluster;
-import dev.praetor.interop.fault.cluster.HttpLine;
+import dev.praetor.interop.fault.cluster.HttpConnection;
 import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,17 +24,17 @@ record MembershipChange() implements Nemesis {
     }
 
     @Override
-    public void strike(Cluster cluster, Moment moment) throws IOException {
+    public void strike(Cluster cluster, FaultContext instant) throws IOException {
         int before = cluster.servers().size();
         ServerProcess added = cluster.addServer();
-        moment.say(added.name() + " joins");
+        instant.print(added.name() + " joins");
         try {
             awaitPeers(cluster, before + 1);
-            moment.say(added.name() + " is a voter");
-            moment.last(Duration.ofMillis(500), Duration.ofSeconds(2));
+            instant.print(added.name() + " is a voter");
+            instant.last(Duration.ofMillis(500), Duration.ofSeconds(2));
             leave(cluster, added);
             added.awaitExit();
-            moment.say(added.name() + " has left");
+            instant.print(added.name() + " has left");
         } finally {
             cluster.forget(added);
         }
@@ -43,7 +43,7 @@ record MembershipChange() implements Nemesis {
 
     /** The response may be late, or lost when the server exits, so the caller waits for the exit instead. */
     private static void leave(Cluster cluster, ServerProcess server) {
-        try (HttpLine line = cluster.line(server)) {
+        try (HttpConnection line = cluster.line(server)) {
             line.put("/v1/agent/leave", "");
         } catch (IOException late) {
             // The caller checks that the server exits.
@@ -51,7 +51,7 @@ record MembershipChange() implements Nemesis {
     }
 
     private static void awaitPeers(Cluster cluster, int voters) throws IOException {
-        try (HttpLine line = cluster.line(cluster.servers().getFirst())) {
+        try (HttpConnection line = cluster.line(cluster.servers().getFirst())) {
             Awaitility.await()
                     .atMost(LIMIT)
                     .pollInterval(Duration.ofMillis(50))

@@ -13,5 +13,5 @@ public interface Nemesis {
     boolean fits(Cluster cluster);
 
     /** Injects the fault, waits, and ends it. {@link Cluster#heal} repairs anything that remains. */
-    void strike(Cluster cluster, Moment moment) throws IOException;
+    void strike(Cluster cluster, FaultContext instant) throws IOException;
 }

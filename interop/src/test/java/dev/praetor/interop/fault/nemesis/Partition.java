@@ -30,10 +30,10 @@ record Partition(Shape shape) implements Nemesis {
         /** Like {@code LEADER_ALONE}, but repeatedly cut and healed. */
         FLAPPING(2);
 
-        private final int leastServers;
+        private final int minServers;
 
-        Shape(int leastServers) {
-            this.leastServers = leastServers;
+        Shape(int minServers) {
+            this.minServers = minServers;
         }
     }
 
@@ -44,65 +44,66 @@ record Partition(Shape shape) implements Nemesis {
 
     @Override
     public boolean fits(Cluster cluster) {
-        return cluster.hasNetwork() && cluster.servers().size() >= shape.leastServers;
+        return cluster.hasNetwork() && cluster.servers().size() >= shape.minServers;
     }
 
     @Override
-    public void strike(Cluster cluster, Moment moment) throws IOException {
+    public void strike(Cluster cluster, FaultContext instant) throws IOException {
         int times = shape == Shape.FLAPPING ? 6 : 1;
         for (int time = 0; time < times; time++) {
-            cut(cluster, moment);
+            cut(cluster, instant);
             if (shape == Shape.FLAPPING) {
-                moment.last(Duration.ofMillis(100), Duration.ofMillis(800));
+                instant.last(Duration.ofMillis(100), Duration.ofMillis(800));
             } else {
-                moment.last(Duration.ofSeconds(1), Duration.ofSeconds(8));
+                instant.last(Duration.ofSeconds(1), Duration.ofSeconds(8));
             }
             cluster.heal();
             if (shape == Shape.FLAPPING) {
-                moment.last(Duration.ofMillis(50), Duration.ofMillis(600));
+                instant.last(Duration.ofMillis(50), Duration.ofMillis(600));
             }
         }
     }
 
-    private void cut(Cluster cluster, Moment moment) throws IOException {
+    private void cut(Cluster cluster, FaultContext instant) throws IOException {
         List<ServerProcess> shuffled = new ArrayList<>(cluster.servers());
-        Collections.shuffle(shuffled, new Random(moment.random().nextLong()));
+        Collections.shuffle(shuffled, new Random(instant.random().nextLong()));
         ServerProcess leader = cluster.leader().orElse(shuffled.getFirst());
         List<ServerProcess> others =
                 shuffled.stream().filter(server -> server != leader).toList();
         switch (shape) {
-            case LEADER_ALONE, FLAPPING -> split(cluster, moment, List.of(leader), others);
+            case LEADER_ALONE, FLAPPING -> split(cluster, instant, List.of(leader), others);
             case FOLLOWER_ALONE ->
                 split(
                         cluster,
-                        moment,
+                        instant,
                         List.of(others.getFirst()),
                         cluster.servers().stream()
                                 .filter(server -> server != others.getFirst())
                                 .toList());
             case HALVES -> {
                 int minority = (shuffled.size() - 1) / 2;
-                split(cluster, moment, shuffled.subList(0, minority), shuffled.subList(minority, shuffled.size()));
+                split(cluster, instant, shuffled.subList(0, minority), shuffled.subList(minority, shuffled.size()));
             }
-            case LEADER_DEAF -> oneWay(cluster, moment, others, List.of(leader));
-            case LEADER_MUTE -> oneWay(cluster, moment, List.of(leader), others);
+            case LEADER_DEAF -> oneWay(cluster, instant, others, List.of(leader));
+            case LEADER_MUTE -> oneWay(cluster, instant, List.of(leader), others);
             case BRIDGE -> {
                 int half = (shuffled.size() - 1) / 2;
-                moment.say("bridge over " + shuffled.getLast().name());
-                split(cluster, moment, shuffled.subList(0, half), shuffled.subList(half, shuffled.size() - 1));
+                instant.print("bridge over " + shuffled.getLast().name());
+                split(cluster, instant, shuffled.subList(0, half), shuffled.subList(half, shuffled.size() - 1));
             }
         }
     }
 
-    private static void split(Cluster cluster, Moment moment, List<ServerProcess> some, List<ServerProcess> others)
+    private static void split(
+            Cluster cluster, FaultContext instant, List<ServerProcess> some, List<ServerProcess> others)
             throws IOException {
-        oneWay(cluster, moment, some, others);
-        oneWay(cluster, moment, others, some);
+        oneWay(cluster, instant, some, others);
+        oneWay(cluster, instant, others, some);
     }
 
-    private static void oneWay(Cluster cluster, Moment moment, List<ServerProcess> from, List<ServerProcess> to)
+    private static void oneWay(Cluster cluster, FaultContext instant, List<ServerProcess> from, List<ServerProcess> to)
             throws IOException {
-        moment.say("cut " + names(from) + " -> " + names(to));
+        instant.print("cut " + names(from) + " -> " + names(to));
         for (ServerProcess sender : from) {
             for (ServerProcess receiver : to) {
                 cluster.cut(sender, receiver);

@@ -20,13 +20,13 @@ record Pause(Victim victim) implements Nemesis {
     }
 
     @Override
-    public void strike(Cluster cluster, Moment moment) throws IOException {
-        List<ServerProcess> victims = victim.of(cluster, moment.random());
+    public void strike(Cluster cluster, FaultContext instant) throws IOException {
+        List<ServerProcess> victims = victim.of(cluster, instant.random());
         for (ServerProcess server : victims) {
-            moment.say("pause " + server.name());
+            instant.print("pause " + server.name());
             server.pause();
         }
-        moment.last(Duration.ofMillis(200), Duration.ofSeconds(6));
+        instant.last(Duration.ofMillis(200), Duration.ofSeconds(6));
         for (ServerProcess server : victims) {
             server.resume();
         }

@@ -16,20 +16,20 @@ record PowerLoss(Victim victim) implements Nemesis {
 
     @Override
     public boolean fits(Cluster cluster) {
-        return victim.existsAmong(cluster.servers().size()) && cluster.hasDisksInHand();
+        return victim.existsAmong(cluster.servers().size()) && cluster.controlsDisks();
     }
 
     @Override
-    public void strike(Cluster cluster, Moment moment) throws IOException {
-        List<ServerProcess> victims = victim.of(cluster, moment.random());
+    public void strike(Cluster cluster, FaultContext instant) throws IOException {
+        List<ServerProcess> victims = victim.of(cluster, instant.random());
         for (ServerProcess server : victims) {
             server.kill();
         }
         for (ServerProcess server : victims) {
-            moment.say("power loss of " + server.name() + ", "
+            instant.print("power loss of " + server.name() + ", "
                     + server.faults().orElseThrow().losePower() + " bytes not synced");
         }
-        moment.last(Duration.ofMillis(100), Duration.ofSeconds(2));
+        instant.last(Duration.ofMillis(100), Duration.ofSeconds(2));
         for (ServerProcess server : victims) {
             server.start();
         }

@@ -19,9 +19,9 @@ record RollingRestart() implements Nemesis {
     }
 
     @Override
-    public void strike(Cluster cluster, Moment moment) throws IOException {
+    public void strike(Cluster cluster, FaultContext instant) throws IOException {
         for (ServerProcess server : cluster.servers()) {
-            moment.say("restart " + server.name());
+            instant.print("restart " + server.name());
             server.terminate();
             server.start();
             cluster.awaitWritable(Duration.ofSeconds(60));

@@ -17,18 +17,18 @@ record SlowDisk(Victim victim) implements Nemesis {
 
     @Override
     public boolean fits(Cluster cluster) {
-        return victim.existsAmong(cluster.servers().size()) && cluster.hasDisksInHand();
+        return victim.existsAmong(cluster.servers().size()) && cluster.controlsDisks();
     }
 
     @Override
-    public void strike(Cluster cluster, Moment moment) throws IOException {
-        List<ServerProcess> victims = victim.of(cluster, moment.random());
-        Duration delay = Duration.ofMillis(moment.random().nextLong(10, 500));
+    public void strike(Cluster cluster, FaultContext instant) throws IOException {
+        List<ServerProcess> victims = victim.of(cluster, instant.random());
+        Duration delay = Duration.ofMillis(instant.random().nextLong(10, 500));
         for (ServerProcess server : victims) {
-            moment.say("syncs of " + server.name() + " take " + delay.toMillis() + " ms longer");
+            instant.print("syncs of " + server.name() + " take " + delay.toMillis() + " ms longer");
             server.faults().orElseThrow().slowSyncs(delay);
         }
-        moment.last(Duration.ofSeconds(1), Duration.ofSeconds(5));
+        instant.last(Duration.ofSeconds(1), Duration.ofSeconds(5));
         victims.forEach(server -> server.faults().ifPresent(DiskAndClock::heal));
     }
 }

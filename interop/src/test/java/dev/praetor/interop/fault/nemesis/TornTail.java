@@ -20,14 +20,14 @@ record TornTail(Victim victim) implements Nemesis {
     }
 
     @Override
-    public void strike(Cluster cluster, Moment moment) throws IOException {
-        List<ServerProcess> victims = victim.of(cluster, moment.random());
+    public void strike(Cluster cluster, FaultContext instant) throws IOException {
+        List<ServerProcess> victims = victim.of(cluster, instant.random());
         for (ServerProcess server : victims) {
             server.kill();
         }
         for (ServerProcess server : victims) {
-            moment.say("torn log tail of " + server.name() + ": "
-                    + LogFiles.of(server.data()).tear(moment.random()));
+            instant.print("torn log tail of " + server.name() + ": "
+                    + LogFiles.of(server.data()).tear(instant.random()));
             server.start();
         }
     }

@@ -1,8 +1,8 @@
 package dev.praetor.interop.fault.workload;
 
 import dev.praetor.interop.fault.check.KvEntry;
-import dev.praetor.interop.fault.cluster.HttpAnswer;
-import dev.praetor.interop.fault.cluster.HttpLine;
+import dev.praetor.interop.fault.cluster.HttpConnection;
+import dev.praetor.interop.fault.cluster.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,25 +14,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class AppendClient implements Client {
 
-    private static final int PER_FOLDER = 1000;
+    private static final int PER_DIRECTORY = 1000;
 
     private final int number;
-    private final Lines lines;
+    private final Connections lines;
     private final Tally tally;
     private final List<Integer> acknowledged = new ArrayList<>();
     private int next;
 
-    AppendClient(int number, Way way, Tally tally) {
+    AppendClient(int number, ClientRoute way, Tally tally) {
         this.number = number;
-        this.lines = new Lines(way);
+        this.lines = new Connections(way);
         this.tally = way.counts(tally);
     }
 
     @Override
     public boolean step() {
         int key = next++;
-        HttpLine line = lines.to(number);
-        Outcome outcome = Outcome.of(() -> line.put("/v1/kv/" + folder(key) + key, "value-" + key));
+        HttpConnection line = lines.to(number);
+        Outcome outcome = Outcome.of(() -> line.put("/v1/kv/" + directory(key) + key, "value-" + key));
         boolean answered = outcome instanceof Outcome.Answered;
         tally.count(
                 answered
@@ -44,28 +44,28 @@ final class AppendClient implements Client {
         return answered;
     }
 
-    private String folder(int key) {
-        return "acknowledged/" + number + "/" + key / PER_FOLDER + "/";
+    private String directory(int key) {
+        return "acknowledged/" + number + "/" + key / PER_DIRECTORY + "/";
     }
 
     /** Returns the acknowledged keys that are missing or wrong, or null if the server does not respond. */
     @Nullable
-    List<String> missing(HttpLine line) {
+    List<String> missing(HttpConnection line) {
         List<String> missing = new ArrayList<>();
         Map<String, KvEntry> entries = Map.of();
         String read = "";
         for (int key : acknowledged) {
-            if (!folder(key).equals(read)) {
-                read = folder(key);
+            if (!directory(key).equals(read)) {
+                read = directory(key);
                 String path = "/v1/kv/" + read + "?recurse&consistent";
-                if (!(Outcome.of(() -> line.get(path)) instanceof Outcome.Answered(HttpAnswer answer))) {
+                if (!(Outcome.of(() -> line.get(path)) instanceof Outcome.Answered(HttpResponse response))) {
                     return null;
                 }
-                entries = KvJson.entries(answer.body());
+                entries = KvJson.entries(response.body());
             }
             KvEntry entry = entries.get(Integer.toString(key));
             if (entry == null || !entry.value().equals("value-" + key)) {
-                missing.add(folder(key) + key + " is " + entry);
+                missing.add(directory(key) + key + " is " + entry);
             }
         }
         return missing;

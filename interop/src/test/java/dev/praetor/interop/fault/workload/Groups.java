@@ -20,20 +20,20 @@ final class Groups {
     private final String prefix;
     private final List<Group> present = new ArrayList<>();
     private final Set<String> all = new LinkedHashSet<>();
-    private int made;
+    private int created;
 
     /** A group's name, creation time and number of unknown outcomes. */
-    private record Group(String name, long madeNanos, AtomicIntegerArray unknown) {}
+    private record Group(String name, long createdNanos, AtomicIntegerArray unknown) {}
 
     Groups(String prefix, int atOnce) {
         this.prefix = prefix;
         for (int slot = 0; slot < atOnce; slot++) {
-            present.add(make());
+            present.add(create());
         }
     }
 
-    private Group make() {
-        Group group = new Group(prefix + made++, System.nanoTime(), new AtomicIntegerArray(1));
+    private Group create() {
+        Group group = new Group(prefix + created++, System.nanoTime(), new AtomicIntegerArray(1));
         all.add(group.name());
         return group;
     }
@@ -44,9 +44,9 @@ final class Groups {
 
     synchronized String at(int slot) {
         Group group = present.get(slot);
-        if (System.nanoTime() - group.madeNanos() > LIFE_NANOS
+        if (System.nanoTime() - group.createdNanos() > LIFE_NANOS
                 || group.unknown().get(0) >= MAX_UNKNOWN) {
-            present.set(slot, make());
+            present.set(slot, create());
         }
         return present.get(slot).name();
     }

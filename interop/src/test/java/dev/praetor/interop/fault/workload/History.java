@@ -1,7 +1,7 @@
 package dev.praetor.interop.fault.workload;
 
 import dev.praetor.interop.fault.check.Operation;
-import dev.praetor.interop.fault.cluster.HttpAnswer;
+import dev.praetor.interop.fault.cluster.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -15,7 +15,7 @@ import java.util.function.Function;
  */
 record History<I, O>(int client, Tally tally, List<Operation<I, O>> operations) {
 
-    private static final int LONGEST_REASON = 60;
+    private static final int MAX_REASON_LENGTH = 60;
 
     History(int client, Tally tally) {
         this(client, tally, new ArrayList<>());
@@ -28,20 +28,20 @@ record History<I, O>(int client, Tally tally, List<Operation<I, O>> operations) 
      * @param reader converts the response to the recorded output
      * @return the outcome
      */
-    Outcome add(String kind, I call, Outcome.Request request, Function<HttpAnswer, O> reader) {
+    Outcome add(String kind, I call, Outcome.Request request, Function<HttpResponse, O> reader) {
         long called = System.nanoTime();
         Outcome outcome = Outcome.of(request);
         long returned = System.nanoTime();
         switch (outcome) {
-            case Outcome.Answered(HttpAnswer answer) -> {
-                operations.add(new Operation<>(client, call, reader.apply(answer), called, returned));
+            case Outcome.Answered(HttpResponse response) -> {
+                operations.add(new Operation<>(client, call, reader.apply(response), called, returned));
                 tally.count(kind + " answered");
             }
             case Outcome.NotDone _ -> tally.count(kind + " not sent");
-            case Outcome.Unknown(String why) -> {
+            case Outcome.Unknown(String reason) -> {
                 operations.add(Operation.open(client, call, called));
                 tally.count(kind + " unknown");
-                tally.count("[" + why.substring(0, Math.min(why.length(), LONGEST_REASON)) + "]");
+                tally.count("[" + reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH)) + "]");
             }
         }
         return outcome;

@@ -1,11 +1,11 @@
 package dev.praetor.interop.fault.workload;
 
-import dev.praetor.interop.fault.check.KvAnswer;
 import dev.praetor.interop.fault.check.KvCall;
 import dev.praetor.interop.fault.check.KvEntry;
+import dev.praetor.interop.fault.check.KvResponse;
 import dev.praetor.interop.fault.check.Operation;
-import dev.praetor.interop.fault.cluster.HttpAnswer;
-import dev.praetor.interop.fault.cluster.HttpLine;
+import dev.praetor.interop.fault.cluster.HttpConnection;
+import dev.praetor.interop.fault.cluster.HttpResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,17 +26,17 @@ final class KvClient implements Client {
     private static final int KEYS = 3;
 
     private final int number;
-    private final Lines lines;
+    private final Connections lines;
     private final SplittableRandom random;
     private final Groups groups;
-    private final History<KvCall, KvAnswer> history;
-    private final History<KvCall, KvAnswer> defaultReads;
+    private final History<KvCall, KvResponse> history;
+    private final History<KvCall, KvResponse> defaultReads;
     private final Map<String, KvEntry> known = new HashMap<>();
     private int values;
 
-    KvClient(int number, Way way, SplittableRandom random, Groups groups, Tally tally) {
+    KvClient(int number, ClientRoute way, SplittableRandom random, Groups groups, Tally tally) {
         this.number = number;
-        this.lines = new Lines(way);
+        this.lines = new Connections(way);
         this.random = random;
         this.groups = groups;
         this.history = new History<>(number, way.counts(tally));
@@ -44,12 +44,12 @@ final class KvClient implements Client {
     }
 
     /** Returns all writes and all {@code ?consistent} reads. */
-    List<Operation<KvCall, KvAnswer>> history() {
+    List<Operation<KvCall, KvResponse>> history() {
         return history.operations();
     }
 
     /** Returns the reads in the default consistency mode. */
-    List<Operation<KvCall, KvAnswer>> defaultReads() {
+    List<Operation<KvCall, KvResponse>> defaultReads() {
         return defaultReads.operations();
     }
 
@@ -117,13 +117,13 @@ final class KvClient implements Client {
     }
 
     private boolean perform(KvCall call, boolean consistent) {
-        HttpLine line = lines.any(random);
+        HttpConnection line = lines.any(random);
         Outcome outcome = (consistent ? history : defaultReads)
                 .add(
                         call.getClass().getSimpleName() + (consistent ? "" : " (default)"),
                         call,
                         () -> send(line, call, consistent),
-                        answered -> learned(call, answer(call, answered)));
+                        answered -> learned(call, response(call, answered)));
         boolean reads = call instanceof KvCall.Get || call instanceof KvCall.ListGroup;
         if (outcome instanceof Outcome.Unknown && !reads) {
             groups.unknownIn(call.group());
@@ -131,7 +131,7 @@ final class KvClient implements Client {
         return outcome instanceof Outcome.Answered;
     }
 
-    private static HttpAnswer send(HttpLine line, KvCall call, boolean consistent) throws IOException {
+    private static HttpResponse send(HttpConnection line, KvCall call, boolean consistent) throws IOException {
         String path = "/v1/kv/" + call.group() + "/";
         return switch (call) {
             case KvCall.Get get -> line.get(path + get.key() + (consistent ? "?consistent" : ""));
@@ -168,39 +168,39 @@ final class KvClient implements Client {
         return "{\"KV\":{" + rest + "," + key + "}}";
     }
 
-    private static KvAnswer answer(KvCall call, HttpAnswer answer) {
+    private static KvResponse response(KvCall call, HttpResponse response) {
         return switch (call) {
             case KvCall.Get get ->
-                new KvAnswer.Found(
-                        answer.status() == 404
+                new KvResponse.Found(
+                        response.status() == 404
                                 ? Optional.empty()
-                                : Optional.of(entry(KvJson.entries(answer.body()), get.key(), answer)));
+                                : Optional.of(entry(KvJson.entries(response.body()), get.key(), response)));
             case KvCall.ListGroup _ ->
-                new KvAnswer.Listed(answer.status() == 404 ? Map.of() : KvJson.entries(answer.body()));
+                new KvResponse.Listed(response.status() == 404 ? Map.of() : KvJson.entries(response.body()));
             case KvCall.Put _, KvCall.Delete _ -> {
-                if (!answer.body().strip().equals("true")) {
-                    throw new IllegalStateException(call + ": " + answer);
+                if (!response.body().strip().equals("true")) {
+                    throw new IllegalStateException(call + ": " + response);
                 }
-                yield new KvAnswer.Done();
+                yield new KvResponse.Done();
             }
             case KvCall.Swap _, KvCall.DeleteSwap _ ->
-                new KvAnswer.Swapped(Boolean.parseBoolean(answer.body().strip()));
+                new KvResponse.Swapped(Boolean.parseBoolean(response.body().strip()));
             case KvCall.Transaction transaction ->
-                answer.status() == 409 ? new KvAnswer.RolledBack() : committed(transaction, answer);
+                response.status() == 409 ? new KvResponse.RolledBack() : committed(transaction, response);
         };
     }
 
-    private static KvEntry entry(Map<String, KvEntry> entries, String key, HttpAnswer answer) {
+    private static KvEntry entry(Map<String, KvEntry> entries, String key, HttpResponse response) {
         KvEntry entry = entries.get(key);
         if (entry == null) {
-            throw new IllegalStateException("no " + key + " in " + answer);
+            throw new IllegalStateException("no " + key + " in " + response);
         }
         return entry;
     }
 
     /** Results of writes and checks contain the index but not the value, so the value comes from the request. */
-    private static KvAnswer committed(KvCall.Transaction transaction, HttpAnswer answer) {
-        Map<String, KvEntry> shown = KvJson.entries(answer.body());
+    private static KvResponse committed(KvCall.Transaction transaction, HttpResponse response) {
+        Map<String, KvEntry> shown = KvJson.entries(response.body());
         Map<String, KvEntry> entries = new TreeMap<>();
         for (KvCall.Step step : transaction.steps()) {
             KvEntry entry = shown.get(step.key());
@@ -214,26 +214,26 @@ final class KvClient implements Client {
                 entries.put(step.key(), new KvEntry(value, entry.index()));
             }
         }
-        return new KvAnswer.Committed(entries);
+        return new KvResponse.Committed(entries);
     }
 
     /**
      * Remembers the returned entries for later conditional writes. Stale entries are kept so that failed writes are
      * tested too.
      */
-    private KvAnswer learned(KvCall call, KvAnswer answer) {
-        switch (answer) {
-            case KvAnswer.Found(Optional<KvEntry> entry) -> {
+    private KvResponse learned(KvCall call, KvResponse response) {
+        switch (response) {
+            case KvResponse.Found(Optional<KvEntry> entry) -> {
                 String key = call.group() + "/" + ((KvCall.Get) call).key();
                 entry.ifPresentOrElse(shown -> known.put(key, shown), () -> known.remove(key));
             }
-            case KvAnswer.Listed(Map<String, KvEntry> entries) ->
+            case KvResponse.Listed(Map<String, KvEntry> entries) ->
                 entries.forEach((key, entry) -> known.put(call.group() + "/" + key, entry));
-            case KvAnswer.Committed(Map<String, KvEntry> entries) ->
+            case KvResponse.Committed(Map<String, KvEntry> entries) ->
                 entries.forEach((key, entry) -> known.put(call.group() + "/" + key, entry));
-            case KvAnswer.Done _, KvAnswer.Swapped _, KvAnswer.RolledBack _ -> {}
+            case KvResponse.Done _, KvResponse.Swapped _, KvResponse.RolledBack _ -> {}
         }
-        return answer;
+        return response;
     }
 
     @Override

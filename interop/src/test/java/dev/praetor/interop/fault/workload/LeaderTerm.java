@@ -1,7 +1,7 @@
 package dev.praetor.interop.fault.workload;
 
 import dev.praetor.interop.fault.cluster.Cluster;
-import dev.praetor.interop.fault.cluster.HttpLine;
+import dev.praetor.interop.fault.cluster.HttpConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public record LeaderTerm(Cluster cluster, String number) {
     }
 
     private static Optional<String> number(Cluster cluster) throws IOException {
-        try (HttpLine line = cluster.line(cluster.servers().getFirst())) {
+        try (HttpConnection line = cluster.line(cluster.servers().getFirst())) {
             Matcher number = NUMBER.matcher(line.get("/v1/agent/self").body());
             return number.find() ? Optional.of(number.group(1)) : Optional.empty();
         }

@@ -1,10 +1,10 @@
 package dev.praetor.interop.fault.workload;
 
-import dev.praetor.interop.fault.check.LockAnswer;
 import dev.praetor.interop.fault.check.LockCall;
+import dev.praetor.interop.fault.check.LockResponse;
 import dev.praetor.interop.fault.check.Operation;
-import dev.praetor.interop.fault.cluster.HttpAnswer;
-import dev.praetor.interop.fault.cluster.HttpLine;
+import dev.praetor.interop.fault.cluster.HttpConnection;
+import dev.praetor.interop.fault.cluster.HttpResponse;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -22,22 +22,22 @@ final class LockClient implements Client {
 
     private final int number;
     private final int servers;
-    private final Lines lines;
+    private final Connections lines;
     private final SplittableRandom random;
     private final Groups locks;
-    private final History<LockCall, LockAnswer> history;
+    private final History<LockCall, LockResponse> history;
     private final Map<String, String> sessions = new HashMap<>();
 
-    LockClient(int number, Way way, SplittableRandom random, Groups locks, Tally tally) {
+    LockClient(int number, ClientRoute way, SplittableRandom random, Groups locks, Tally tally) {
         this.number = number;
-        this.servers = way.asked().layout().servers();
-        this.lines = new Lines(way);
+        this.servers = way.requested().layout().servers();
+        this.lines = new Connections(way);
         this.random = random;
         this.locks = locks;
         this.history = new History<>(number, way.counts(tally));
     }
 
-    List<Operation<LockCall, LockAnswer>> history() {
+    List<Operation<LockCall, LockResponse>> history() {
         return history.operations();
     }
 
@@ -46,7 +46,7 @@ final class LockClient implements Client {
         String lock = locks.at(random.nextInt(locks.size()));
         String session = sessions.get(lock);
         if (session == null) {
-            return makeSession(lock);
+            return createSession(lock);
         }
         int choice = random.nextInt(100);
         if (choice < 35) {
@@ -56,7 +56,7 @@ final class LockClient implements Client {
             return perform(new LockCall.Release(lock, session));
         }
         if (choice < 95) {
-            return look(lock);
+            return check(lock);
         }
         // Never reuse this session, whatever the outcome.
         sessions.remove(lock);
@@ -64,7 +64,7 @@ final class LockClient implements Client {
     }
 
     /** Reads a lock's holder and adds the read to the history. Returns false if there was no response. */
-    boolean look(String lock) {
+    boolean check(String lock) {
         return perform(new LockCall.Look(lock));
     }
 
@@ -72,14 +72,14 @@ final class LockClient implements Client {
      * Creates a session on a permanent node with no checks, lock-delay or TTL, so it ends only when destroyed. A
      * session leaked by a lost response is harmless.
      */
-    private boolean makeSession(String lock) {
-        HttpLine line = lines.any(random);
+    private boolean createSession(String lock) {
+        HttpConnection line = lines.any(random);
         Outcome outcome = Outcome.of(() -> line.put(
                 "/v1/session/create",
                 "{\"Node\":\"s" + (1 + number % servers)
                         + "\",\"LockDelay\":\"0s\",\"NodeChecks\":[],\"Checks\":[],\"Behavior\":\"release\"}"));
-        if (outcome instanceof Outcome.Answered(HttpAnswer answer)) {
-            Matcher id = ID.matcher(answer.body());
+        if (outcome instanceof Outcome.Answered(HttpResponse response)) {
+            Matcher id = ID.matcher(response.body());
             if (id.find()) {
                 sessions.put(lock, id.group(1));
                 return true;
@@ -89,16 +89,16 @@ final class LockClient implements Client {
     }
 
     private boolean perform(LockCall call) {
-        HttpLine line = lines.any(random);
+        HttpConnection line = lines.any(random);
         Outcome outcome = history.add(
-                call.getClass().getSimpleName(), call, () -> send(line, call), answered -> answer(call, answered));
+                call.getClass().getSimpleName(), call, () -> send(line, call), answered -> response(call, answered));
         if (outcome instanceof Outcome.Unknown && !(call instanceof LockCall.Look)) {
             locks.unknownIn(call.lock());
         }
         return outcome instanceof Outcome.Answered;
     }
 
-    private static HttpAnswer send(HttpLine line, LockCall call) throws IOException {
+    private static HttpResponse send(HttpConnection line, LockCall call) throws IOException {
         String path = "/v1/kv/" + call.lock();
         return switch (call) {
             case LockCall.Acquire acquire -> line.put(path + "?acquire=" + acquire.session(), acquire.session());
@@ -108,15 +108,15 @@ final class LockClient implements Client {
         };
     }
 
-    private static LockAnswer answer(LockCall call, HttpAnswer answer) {
+    private static LockResponse response(LockCall call, HttpResponse response) {
         return switch (call) {
             case LockCall.Acquire _, LockCall.Release _ ->
-                new LockAnswer.Changed(Boolean.parseBoolean(answer.body().strip()));
-            case LockCall.Destroy _ -> new LockAnswer.Destroyed();
+                new LockResponse.Changed(Boolean.parseBoolean(response.body().strip()));
+            case LockCall.Destroy _ -> new LockResponse.Destroyed();
             case LockCall.Look _ ->
-                answer.status() == 404
-                        ? new LockAnswer.Holder("", 0)
-                        : new LockAnswer.Holder(KvJson.session(answer.body()), KvJson.lockIndex(answer.body()));
+                response.status() == 404
+                        ? new LockResponse.Holder("", 0)
+                        : new LockResponse.Holder(KvJson.session(response.body()), KvJson.lockIndex(response.body()));
         };
     }
 

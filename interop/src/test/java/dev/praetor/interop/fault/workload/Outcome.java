@@ -1,6 +1,6 @@
 package dev.praetor.interop.fault.workload;
 
-import dev.praetor.interop.fault.cluster.HttpAnswer;
+import dev.praetor.interop.fault.cluster.HttpResponse;
 import dev.praetor.interop.fault.cluster.NotSentException;
 import java.io.IOException;
 
@@ -8,10 +8,10 @@ import java.io.IOException;
 sealed interface Outcome {
 
     /** The reason recorded when no response arrived. */
-    String NO_ANSWER = "no answer";
+    String NO_RESPONSE = "no answer";
 
     /** The server responded with a definite result. */
-    record Answered(HttpAnswer answer) implements Outcome {}
+    record Answered(HttpResponse response) implements Outcome {}
 
     /** The request definitely had no effect. */
     record NotDone() implements Outcome {}
@@ -22,25 +22,25 @@ sealed interface Outcome {
     /** A request to send. */
     @FunctionalInterface
     interface Request {
-        HttpAnswer send() throws IOException;
+        HttpResponse send() throws IOException;
     }
 
     /** Sends a request and classifies the result. Any ambiguous result is {@link Unknown}. */
     static Outcome of(Request request) {
         try {
-            HttpAnswer answer = request.send();
+            HttpResponse response = request.send();
             // 409 means a rolled-back transaction, and 404 an absent key.
-            if (answer.status() == 200 || answer.status() == 404 || answer.status() == 409) {
-                return new Answered(answer);
+            if (response.status() == 200 || response.status() == 404 || response.status() == 409) {
+                return new Answered(response);
             }
-            if (answer.status() / 100 == 4) {
-                throw new IllegalStateException("status " + answer.status() + ": " + answer.body());
+            if (response.status() / 100 == 4) {
+                throw new IllegalStateException("status " + response.status() + ": " + response.body());
             }
-            return new Unknown(answer.status() + " " + answer.body().strip());
+            return new Unknown(response.status() + " " + response.body().strip());
         } catch (NotSentException refused) {
             return new NotDone();
         } catch (IOException lost) {
-            return new Unknown(NO_ANSWER);
+            return new Unknown(NO_RESPONSE);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.praetor.interop.fault.workload;
 
-import dev.praetor.interop.fault.cluster.HttpAnswer;
-import dev.praetor.interop.fault.cluster.HttpLine;
+import dev.praetor.interop.fault.cluster.HttpConnection;
+import dev.praetor.interop.fault.cluster.HttpResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,12 +24,12 @@ final class SharedClient implements Client {
     /**
      * Caps the number of live objects, so that the replication backlog does not grow with the length of a partition.
      */
-    private static final int MOST_PRESENT = 10;
+    private static final int MAX_PRESENT = 10;
 
     /** The expected text of a deleted object. */
     private static final String DELETED = "";
 
-    private final Lines lines;
+    private final Connections lines;
     private final SplittableRandom random;
     private final Tally tally;
     private final List<Made> present = new ArrayList<>();
@@ -40,8 +40,8 @@ final class SharedClient implements Client {
     /** An existing object, with its name and its API path. */
     private record Made(SharedKind kind, String name, String path) {}
 
-    SharedClient(Way way, SplittableRandom random, Tally tally) {
-        this.lines = new Lines(way);
+    SharedClient(ClientRoute way, SplittableRandom random, Tally tally) {
+        this.lines = new Connections(way);
         this.random = random;
         this.tally = tally;
     }
@@ -49,43 +49,43 @@ final class SharedClient implements Client {
     @Override
     public boolean step() {
         int choice = random.nextInt(10);
-        if (present.isEmpty() || choice < 5 && present.size() < MOST_PRESENT) {
-            return make(KINDS.get(random.nextInt(KINDS.size())));
+        if (present.isEmpty() || choice < 5 && present.size() < MAX_PRESENT) {
+            return create(KINDS.get(random.nextInt(KINDS.size())));
         }
-        Made made = present.remove(random.nextInt(present.size()));
-        acknowledged.remove(made.path());
-        return choice < 8 ? change(made) : delete(made);
+        Made created = present.remove(random.nextInt(present.size()));
+        acknowledged.remove(created.path());
+        return choice < 8 ? change(created) : delete(created);
     }
 
-    private boolean make(SharedKind kind) {
+    private boolean create(SharedKind kind) {
         String text = text();
         String name = kind.name().toLowerCase(Locale.ROOT) + "-" + text;
-        Optional<String> answer = send(line -> line.put(kind.pathToMake(), kind.body(name, text)));
-        answer.ifPresent(body -> {
+        Optional<String> response = send(line -> line.put(kind.pathToCreate(), kind.body(name, text)));
+        response.ifPresent(body -> {
             Matcher key =
                     Pattern.compile("\"" + kind.key() + "\": ?\"([^\"]+)\"").matcher(body);
-            keep(new Made(kind, name, kind.folder() + (key.find() ? key.group(1) : name)), text);
+            keep(new Made(kind, name, kind.directory() + (key.find() ? key.group(1) : name)), text);
         });
-        return answer.isPresent();
+        return response.isPresent();
     }
 
-    private boolean change(Made made) {
+    private boolean change(Made created) {
         String text = text();
-        Optional<String> answer = send(line ->
-                line.put(made.kind().pathToChange(made.path()), made.kind().body(made.name(), text)));
-        answer.ifPresent(_ -> keep(made, text));
-        return answer.isPresent();
+        Optional<String> response = send(line -> line.put(
+                created.kind().pathToChange(created.path()), created.kind().body(created.name(), text)));
+        response.ifPresent(_ -> keep(created, text));
+        return response.isPresent();
     }
 
-    private boolean delete(Made made) {
-        Optional<String> answer = send(line -> line.delete(made.path()));
-        answer.ifPresent(_ -> acknowledged.put(made.path(), DELETED));
-        return answer.isPresent();
+    private boolean delete(Made created) {
+        Optional<String> response = send(line -> line.delete(created.path()));
+        response.ifPresent(_ -> acknowledged.put(created.path(), DELETED));
+        return response.isPresent();
     }
 
-    private void keep(Made made, String text) {
-        present.add(made);
-        acknowledged.put(made.path(), text);
+    private void keep(Made created, String text) {
+        present.add(created);
+        acknowledged.put(created.path(), text);
     }
 
     /** Returns a unique string. */
@@ -95,27 +95,27 @@ final class SharedClient implements Client {
 
     /** Sends a request to a random server. Returns the response body, or empty if the outcome is unknown. */
     private Optional<String> send(Sent sent) {
-        HttpLine line = lines.any(random);
+        HttpConnection line = lines.any(random);
         Outcome outcome = Outcome.of(() -> sent.over(line));
-        if (!(outcome instanceof Outcome.Answered(HttpAnswer answer))) {
+        if (!(outcome instanceof Outcome.Answered(HttpResponse response))) {
             tally.count("Shared unknown");
             return Optional.empty();
         }
-        if (!answer.ok()) {
-            throw new IllegalStateException("status " + answer.status() + ": " + answer.body());
+        if (!response.ok()) {
+            throw new IllegalStateException("status " + response.status() + ": " + response.body());
         }
         tally.count("Shared answered");
-        return Optional.of(answer.body());
+        return Optional.of(response.body());
     }
 
     private interface Sent {
-        HttpAnswer over(HttpLine line) throws IOException;
+        HttpResponse over(HttpConnection line) throws IOException;
     }
 
     /** Returns the acknowledged writes that the primary datacenter does not reflect. */
-    List<String> missing(SharedObjects there) {
+    List<String> missing(SharedObjects present) {
         return acknowledged.entrySet().stream()
-                .filter(each -> !there.shows(each.getKey(), each.getValue()))
+                .filter(each -> !present.shows(each.getKey(), each.getValue()))
                 .map(each -> each.getKey() + " has to show '" + each.getValue() + "'")
                 .toList();
     }

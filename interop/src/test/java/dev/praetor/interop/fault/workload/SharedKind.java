@@ -6,21 +6,21 @@ enum SharedKind {
     POLICY("/v1/acl/policy", "/v1/acl/policies", "/v1/acl/policy/", "ID"),
     TOKEN("/v1/acl/token", "/v1/acl/tokens", "/v1/acl/token/", "AccessorID");
 
-    private final String pathToMake;
+    private final String pathToCreate;
     private final String list;
-    private final String folder;
+    private final String directory;
     private final String key;
 
-    SharedKind(String pathToMake, String list, String folder, String key) {
-        this.pathToMake = pathToMake;
+    SharedKind(String pathToCreate, String list, String directory, String key) {
+        this.pathToCreate = pathToCreate;
         this.list = list;
-        this.folder = folder;
+        this.directory = directory;
         this.key = key;
     }
 
     /** Returns the path for creating an object. */
-    String pathToMake() {
-        return pathToMake;
+    String pathToCreate() {
+        return pathToCreate;
     }
 
     /** Returns the path for listing objects. The list may omit some fields. */
@@ -29,8 +29,8 @@ enum SharedKind {
     }
 
     /** Returns the path prefix for reading or deleting an object by its {@link #key}. */
-    String folder() {
-        return folder;
+    String directory() {
+        return directory;
     }
 
     /** Returns the name of the field that identifies an object. */
@@ -40,7 +40,7 @@ enum SharedKind {
 
     /** Returns the path for updating the object that is read from {@code path}. */
     String pathToChange(String path) {
-        return this == ENTRY ? pathToMake : path;
+        return this == ENTRY ? pathToCreate : path;
     }
 
     /**

@@ -2,8 +2,8 @@ package dev.praetor.interop.fault.workload;
 
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.interop.fault.cluster.Cluster;
-import dev.praetor.interop.fault.cluster.HttpAnswer;
-import dev.praetor.interop.fault.cluster.HttpLine;
+import dev.praetor.interop.fault.cluster.HttpConnection;
+import dev.praetor.interop.fault.cluster.HttpResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -24,11 +24,11 @@ public record SharedObjects(Map<String, Map<?, ?>> byPath) {
      */
     public static SharedObjects listed(Cluster cluster) throws IOException {
         Map<String, Map<?, ?>> byPath = new TreeMap<>();
-        try (HttpLine line = cluster.line(cluster.servers().getFirst())) {
+        try (HttpConnection line = cluster.line(cluster.servers().getFirst())) {
             for (SharedKind kind : SharedKind.values()) {
                 for (Object each : (List<?>) read(line, kind.list())) {
                     Map<?, ?> listed = (Map<?, ?>) each;
-                    byPath.put(kind.folder() + listed.get(kind.key()), withoutIndexes(listed));
+                    byPath.put(kind.directory() + listed.get(kind.key()), withoutIndexes(listed));
                 }
             }
         }
@@ -38,7 +38,7 @@ public record SharedObjects(Map<String, Map<?, ?>> byPath) {
     /** Reads each object in full. */
     public static SharedObjects whole(Cluster cluster) throws IOException {
         Map<String, Map<?, ?>> byPath = new TreeMap<>();
-        try (HttpLine line = cluster.line(cluster.servers().getFirst())) {
+        try (HttpConnection line = cluster.line(cluster.servers().getFirst())) {
             for (String path : listed(cluster).byPath().keySet()) {
                 byPath.put(path, withoutIndexes((Map<?, ?>) read(line, path)));
             }
@@ -52,12 +52,12 @@ public record SharedObjects(Map<String, Map<?, ?>> byPath) {
         return object;
     }
 
-    private static Object read(HttpLine line, String path) throws IOException {
-        HttpAnswer answer = line.get(path);
-        if (!answer.ok()) {
-            throw new IOException(path + ": " + answer);
+    private static Object read(HttpConnection line, String path) throws IOException {
+        HttpResponse response = line.get(path);
+        if (!response.ok()) {
+            throw new IOException(path + ": " + response);
         }
-        return Objects.requireNonNull(JsonTree.parse(answer.body().getBytes(StandardCharsets.UTF_8)));
+        return Objects.requireNonNull(JsonTree.parse(response.body().getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Returns whether the object contains the text or, if the text is empty, whether the object is absent. */

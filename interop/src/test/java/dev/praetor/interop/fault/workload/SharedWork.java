@@ -17,10 +17,10 @@ public final class SharedWork implements AutoCloseable {
 
     private SharedWork() {}
 
-    /** Starts one client per {@link Way}. */
-    public static SharedWork start(List<Way> ways, SplittableRandom random) {
+    /** Starts one client per {@link ClientRoute}. */
+    public static SharedWork start(List<ClientRoute> ways, SplittableRandom random) {
         SharedWork work = new SharedWork();
-        for (Way way : ways) {
+        for (ClientRoute way : ways) {
             work.clients.add(new SharedClient(way, random.split(), work.tally));
         }
         work.clients.forEach(client -> work.threads.start(client, PAUSE));
@@ -37,10 +37,10 @@ public final class SharedWork implements AutoCloseable {
     }
 
     /** Returns the violations, given the primary datacenter's objects after the clients have stopped. */
-    public List<String> violations(SharedObjects there) {
+    public List<String> violations(SharedObjects present) {
         List<String> violations = new ArrayList<>(threads.broken());
         clients.forEach(
-                client -> client.missing(there).forEach(each -> violations.add("ACKNOWLEDGED WRITE LOST: " + each)));
+                client -> client.missing(present).forEach(each -> violations.add("ACKNOWLEDGED WRITE LOST: " + each)));
         return violations;
     }
 

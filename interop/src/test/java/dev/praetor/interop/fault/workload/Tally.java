@@ -35,10 +35,10 @@ public final class Tally {
     }
 
     /** Returns the number of requests that received an error response. */
-    public long refusals() {
+    public long rejections() {
         return counts.entrySet().stream()
                 .filter(each -> each.getKey().startsWith(prefix + "["))
-                .filter(each -> !each.getKey().endsWith("[" + Outcome.NO_ANSWER + "]"))
+                .filter(each -> !each.getKey().endsWith("[" + Outcome.NO_RESPONSE + "]"))
                 .mapToLong(each -> each.getValue().sum())
                 .sum();
     }

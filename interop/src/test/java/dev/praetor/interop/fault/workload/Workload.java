@@ -1,17 +1,17 @@
 package dev.praetor.interop.fault.workload;
 
-import dev.praetor.interop.fault.check.KvAnswer;
 import dev.praetor.interop.fault.check.KvCall;
 import dev.praetor.interop.fault.check.KvModel;
+import dev.praetor.interop.fault.check.KvResponse;
 import dev.praetor.interop.fault.check.Linearizability;
-import dev.praetor.interop.fault.check.LockAnswer;
 import dev.praetor.interop.fault.check.LockCall;
 import dev.praetor.interop.fault.check.LockModel;
+import dev.praetor.interop.fault.check.LockResponse;
 import dev.praetor.interop.fault.check.Operation;
-import dev.praetor.interop.fault.check.Story;
+import dev.praetor.interop.fault.check.Report;
 import dev.praetor.interop.fault.check.Verdict;
 import dev.praetor.interop.fault.cluster.Cluster;
-import dev.praetor.interop.fault.cluster.HttpLine;
+import dev.praetor.interop.fault.cluster.HttpConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class Workload implements AutoCloseable {
 
     /** Starts the clients. */
     public static Workload start(Cluster cluster, SplittableRandom random) {
-        return start(cluster, Way.straight(cluster), PAUSE, random);
+        return start(cluster, ClientRoute.straight(cluster), PAUSE, random);
     }
 
     /**
@@ -48,20 +48,20 @@ public final class Workload implements AutoCloseable {
      *
      * @param pause each client's delay between a response and its next request
      */
-    public static Workload start(Cluster cluster, Way other, Duration pause, SplittableRandom random) {
+    public static Workload start(Cluster cluster, ClientRoute other, Duration pause, SplittableRandom random) {
         Workload workload = new Workload(cluster);
-        Way straight = Way.straight(cluster);
+        ClientRoute straight = ClientRoute.straight(cluster);
         int number = 0;
         for (int client = 1; client <= 6; client++) {
-            Way way = client % 3 == 0 ? other : straight;
+            ClientRoute way = client % 3 == 0 ? other : straight;
             workload.kvClients.add(new KvClient(number++, way, random.split(), workload.groups, workload.tally));
         }
         for (int client = 1; client <= 3; client++) {
-            Way way = client % 3 == 0 ? other : straight;
+            ClientRoute way = client % 3 == 0 ? other : straight;
             workload.lockClients.add(new LockClient(number++, way, random.split(), workload.locks, workload.tally));
         }
         for (int client = 1; client <= Math.max(2, cluster.layout().servers()); client++) {
-            Way way = client % 3 == 0 ? other : straight;
+            ClientRoute way = client % 3 == 0 ? other : straight;
             workload.appendClients.add(new AppendClient(number++, way, workload.tally));
         }
         workload.clients().forEach(client -> workload.threads.start(client, pause));
@@ -89,7 +89,7 @@ public final class Workload implements AutoCloseable {
      *
      * @return the result, with a description of each violation
      */
-    public Judgement judge() {
+    public CheckResult evaluate() {
         stop();
         List<String> violations = new ArrayList<>(threads.broken());
         KvClient reader = kvClients.getFirst();
@@ -98,29 +98,29 @@ public final class Workload implements AutoCloseable {
         }
         LockClient looker = lockClients.getFirst();
         for (String lock : locks.all()) {
-            require(violations, "lock " + lock, () -> looker.look(lock));
+            require(violations, "lock " + lock, () -> looker.check(lock));
         }
-        List<Operation<KvCall, KvAnswer>> history = new ArrayList<>();
+        List<Operation<KvCall, KvResponse>> history = new ArrayList<>();
         kvClients.forEach(client -> history.addAll(client.history()));
-        List<Operation<KvCall, KvAnswer>> withDefaultReads = new ArrayList<>(history);
+        List<Operation<KvCall, KvResponse>> withDefaultReads = new ArrayList<>(history);
         kvClients.forEach(client -> withDefaultReads.addAll(client.defaultReads()));
-        Linearizability<KvModel.State, KvCall, KvAnswer> keys = new Linearizability<>(new KvModel(), PART_LIMIT);
+        Linearizability<KvModel.State, KvCall, KvResponse> keys = new Linearizability<>(new KvModel(), PART_LIMIT);
         int undecided = 0;
-        for (Verdict<KvCall, KvAnswer> verdict : keys.check(history)) {
+        for (Verdict<KvCall, KvResponse> verdict : keys.check(history)) {
             if (verdict instanceof Verdict.Violation) {
-                violations.add(Story.of(verdict));
+                violations.add(Report.of(verdict));
             } else {
                 undecided++;
             }
         }
-        List<Operation<LockCall, LockAnswer>> lockHistory = lockClients.stream()
+        List<Operation<LockCall, LockResponse>> lockHistory = lockClients.stream()
                 .flatMap(client -> client.history().stream())
                 .toList();
-        Linearizability<LockModel.State, LockCall, LockAnswer> lockJudge =
+        Linearizability<LockModel.State, LockCall, LockResponse> lockJudge =
                 new Linearizability<>(new LockModel(), PART_LIMIT);
-        for (Verdict<LockCall, LockAnswer> verdict : lockJudge.check(lockHistory)) {
+        for (Verdict<LockCall, LockResponse> verdict : lockJudge.check(lockHistory)) {
             if (verdict instanceof Verdict.Violation) {
-                violations.add(Story.of(verdict));
+                violations.add(Report.of(verdict));
             } else {
                 undecided++;
             }
@@ -132,9 +132,9 @@ public final class Workload implements AutoCloseable {
         }
         List<String> defaultReads = keys.check(withDefaultReads).stream()
                 .filter(Verdict.Violation.class::isInstance)
-                .map(Story::of)
+                .map(Report::of)
                 .toList();
-        return new Judgement(
+        return new CheckResult(
                 history.size() + lockHistory.size() + acknowledged,
                 keys.count(history) + lockJudge.count(lockHistory),
                 acknowledged,
@@ -155,7 +155,7 @@ public final class Workload implements AutoCloseable {
     }
 
     private void findAll(AppendClient client, List<String> violations) {
-        try (HttpLine line = cluster.line(cluster.servers().getFirst())) {
+        try (HttpConnection line = cluster.line(cluster.servers().getFirst())) {
             require(violations, "the acknowledged keys", () -> {
                 List<String> missing = client.missing(line);
                 if (missing != null && !missing.isEmpty()) {

@@ -1,7 +1,5 @@
 package dev.praetor.model.acl.rule;
 
-import dev.praetor.model.acl.ACLAuthorizationRequest;
-
 /**
  * A permission to check.
  *

@@ -34,7 +34,7 @@ record BlockKind(Resource resource, boolean isPrefix) {
             case QUERY -> "PreparedQueryRule{Prefix:%s, Policy:%s}";
             case SERVICE -> "ServiceRule{Name:%s, Policy:%s, Intentions:%s, EnterpriseRule:acl.EnterpriseRule{}}";
             case SESSION -> "SessionRule{Node:%s, Policy:%s}";
-            default -> throw new IllegalStateException(resource.text() + " has no names");
+            default -> throw new IllegalStateException(resource.text() + " rules do not take a name");
         };
         return "&acl." + struct.formatted(GoQuote.quote(name), GoQuote.quote(policy), GoQuote.quote(intentions));
     }

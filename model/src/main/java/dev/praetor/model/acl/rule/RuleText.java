@@ -71,10 +71,10 @@ final class RuleText {
         }
         String exact = text(check.resource(), false, check.name(), level, "");
         String prefix = text(check.resource(), true, check.name(), level, "");
-        boolean folder = check.tree()
+        boolean directory = check.tree()
                 || check.access() == Access.LIST
                 || check.name().isEmpty()
                 || check.name().endsWith("/");
-        return folder ? List.of(prefix, exact) : List.of(exact);
+        return directory ? List.of(prefix, exact) : List.of(exact);
     }
 }

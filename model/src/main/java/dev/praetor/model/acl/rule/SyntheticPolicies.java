@@ -63,7 +63,7 @@ public final class SyntheticPolicies {
      *
      * @param name the variable; empty if it was omitted, {@code null} if the whole variables object was omitted
      */
-    public static @Nullable String fault(PolicyTemplate template, @Nullable String name) {
+    public static @Nullable String error(PolicyTemplate template, @Nullable String name) {
         if (!template.hasName()) {
             return null;
         }
@@ -77,8 +77,8 @@ public final class SyntheticPolicies {
         };
     }
 
-    private static String schemaError(String fault) {
-        return "1 error occurred:\n\t* " + fault + "\n\n";
+    private static String schemaError(String error) {
+        return "1 error occurred:\n\t* " + error + "\n\n";
     }
 
     private static String nameError() {

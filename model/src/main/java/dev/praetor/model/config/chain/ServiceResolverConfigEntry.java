@@ -44,10 +44,10 @@ public record ServiceResolverConfigEntry(
     }
 
     @Override
-    public ServiceResolverConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public ServiceResolverConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return ServiceResolverConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 }

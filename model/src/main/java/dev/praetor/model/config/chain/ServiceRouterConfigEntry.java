@@ -32,10 +32,10 @@ public record ServiceRouterConfigEntry(
     }
 
     @Override
-    public ServiceRouterConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public ServiceRouterConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return ServiceRouterConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 }

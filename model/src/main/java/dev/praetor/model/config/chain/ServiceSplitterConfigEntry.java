@@ -28,10 +28,10 @@ public record ServiceSplitterConfigEntry(
     }
 
     @Override
-    public ServiceSplitterConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public ServiceSplitterConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return ServiceSplitterConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 }

@@ -28,10 +28,10 @@ public record ExportedServicesConfigEntry(
     }
 
     @Override
-    public ExportedServicesConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public ExportedServicesConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return ExportedServicesConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 }

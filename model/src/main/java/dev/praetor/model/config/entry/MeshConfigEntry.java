@@ -43,10 +43,10 @@ public record MeshConfigEntry(
     }
 
     @Override
-    public MeshConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public MeshConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return MeshConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 }

@@ -48,10 +48,10 @@ public record ProxyConfigEntry(
     }
 
     @Override
-    public ProxyConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public ProxyConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return ProxyConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 }

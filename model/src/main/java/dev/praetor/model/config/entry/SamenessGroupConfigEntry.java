@@ -30,10 +30,10 @@ public record SamenessGroupConfigEntry(
     }
 
     @Override
-    public SamenessGroupConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public SamenessGroupConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return SamenessGroupConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 }

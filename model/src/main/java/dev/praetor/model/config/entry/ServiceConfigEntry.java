@@ -57,10 +57,10 @@ public record ServiceConfigEntry(
     }
 
     @Override
-    public ServiceConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public ServiceConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return ServiceConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 }

@@ -30,10 +30,10 @@ public record APIGatewayConfigEntry(
     }
 
     @Override
-    public APIGatewayConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public APIGatewayConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return APIGatewayConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 

@@ -30,10 +30,10 @@ public record BoundAPIGatewayConfigEntry(
     }
 
     @Override
-    public BoundAPIGatewayConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public BoundAPIGatewayConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return BoundAPIGatewayConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 }

@@ -33,10 +33,10 @@ public record FileSystemCertificateConfigEntry(
     }
 
     @Override
-    public FileSystemCertificateConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public FileSystemCertificateConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return FileSystemCertificateConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 }

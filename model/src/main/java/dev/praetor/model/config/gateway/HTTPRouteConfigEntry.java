@@ -37,10 +37,10 @@ public record HTTPRouteConfigEntry(
     }
 
     @Override
-    public HTTPRouteConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public HTTPRouteConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return HTTPRouteConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 

@@ -31,10 +31,10 @@ public record IngressGatewayConfigEntry(
     }
 
     @Override
-    public IngressGatewayConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public IngressGatewayConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return IngressGatewayConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 }

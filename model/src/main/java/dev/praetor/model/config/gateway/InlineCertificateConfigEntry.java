@@ -28,10 +28,10 @@ public record InlineCertificateConfigEntry(
     }
 
     @Override
-    public InlineCertificateConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public InlineCertificateConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return InlineCertificateConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 

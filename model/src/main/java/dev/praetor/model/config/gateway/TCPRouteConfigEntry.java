@@ -36,10 +36,10 @@ public record TCPRouteConfigEntry(
     }
 
     @Override
-    public TCPRouteConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public TCPRouteConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return TCPRouteConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 

@@ -28,10 +28,10 @@ public record TerminatingGatewayConfigEntry(
     }
 
     @Override
-    public TerminatingGatewayConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public TerminatingGatewayConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return TerminatingGatewayConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 }

@@ -35,10 +35,10 @@ public record JWTProviderConfigEntry(
     }
 
     @Override
-    public JWTProviderConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public JWTProviderConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return JWTProviderConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 }

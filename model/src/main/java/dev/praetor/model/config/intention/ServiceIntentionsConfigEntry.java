@@ -38,10 +38,10 @@ public record ServiceIntentionsConfigEntry(
     }
 
     @Override
-    public ServiceIntentionsConfigEntry stored(@Unsigned long itsHash, RaftIndex itsIndex) {
+    public ServiceIntentionsConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
         return ServiceIntentionsConfigEntryBuilder.from(this)
-                .hash(itsHash)
-                .raftIndex(itsIndex)
+                .hash(entryHash)
+                .raftIndex(entryIndex)
                 .build();
     }
 

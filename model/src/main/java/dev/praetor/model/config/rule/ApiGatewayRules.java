@@ -22,7 +22,7 @@ final class ApiGatewayRules {
     private static final Set<String> CERTIFICATES =
             Set.of(InlineCertificateConfigEntry.KIND, FileSystemCertificateConfigEntry.KIND);
 
-    private static final int HIGHEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private ApiGatewayRules() {}
 
@@ -31,7 +31,7 @@ final class ApiGatewayRules {
                 .listeners(EntryValidation.each(given.listeners(), ApiGatewayRules::normal))
                 .build();
         List<APIGatewayListener> listeners = EntryValidation.list(entry.listeners());
-        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
         EntryValidation.require(!listeners.isEmpty(), "api gateway must have at least one listener");
         requireNames(listeners);
         requirePorts(listeners);
@@ -92,7 +92,7 @@ final class ApiGatewayRules {
         EntryValidation.require(
                 !tcp || listener.hostname().isEmpty(), "hostname specification is not supported when using TCP");
         EntryValidation.require(
-                listener.port() > 0 && listener.port() <= HIGHEST_PORT,
+                listener.port() > 0 && listener.port() <= MAX_PORT,
                 "listener port " + listener.port() + " not in the range 1-65535");
         EntryValidation.require(
                 Hosts.hasStarOnlyInFront(listener.hostname()),

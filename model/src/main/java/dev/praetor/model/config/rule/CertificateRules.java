@@ -11,12 +11,12 @@ import java.security.interfaces.RSAKey;
 /** Rules for {@code inline-certificate} and {@code file-system-certificate}. */
 final class CertificateRules {
 
-    private static final int SHORTEST_KEY = 2048;
+    private static final int MIN_KEY_LENGTH = 2048;
 
     private CertificateRules() {}
 
     static InlineCertificateConfigEntry checked(InlineCertificateConfigEntry entry) {
-        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
         EntryValidation.require(PemText.isPem(entry.privateKey()), "failed to parse private key PEM");
         EntryValidation.require(PemText.isPem(entry.certificate()), "failed to parse certificate PEM");
         Identity identity;
@@ -29,14 +29,14 @@ final class CertificateRules {
             throw new EntryException(text.startsWith("x509: ") ? "failed to parse certificate: " + text : text);
         }
         EntryValidation.require(
-                !(identity.key() instanceof RSAKey key) || key.getModulus().bitLength() >= SHORTEST_KEY,
+                !(identity.key() instanceof RSAKey key) || key.getModulus().bitLength() >= MIN_KEY_LENGTH,
                 "key length must be at least 2048 bits");
         return entry;
     }
 
     /** The files are on the gateway hosts and need not exist yet. */
     static FileSystemCertificateConfigEntry checked(FileSystemCertificateConfigEntry entry) {
-        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
         return entry;
     }
 }

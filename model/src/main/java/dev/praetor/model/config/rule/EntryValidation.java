@@ -51,7 +51,7 @@ final class EntryValidation {
         }
     }
 
-    static List<String> metaFaults(@Nullable Map<String, String> meta) {
+    static List<String> metaErrors(@Nullable Map<String, String> meta) {
         List<String> errors = new ArrayList<>();
         if (meta == null) {
             return errors;

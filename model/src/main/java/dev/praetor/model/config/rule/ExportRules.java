@@ -12,7 +12,7 @@ final class ExportRules {
 
     static ExportedServicesConfigEntry checked(ExportedServicesConfigEntry entry) {
         EntryValidation.require(entry.name().equals("default"), "exported-services Name must be \"default\"");
-        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
         List<ExportedService> services = EntryValidation.list(entry.services());
         for (int index = 0; index < services.size(); index++) {
             List<ServiceConsumer> consumers =

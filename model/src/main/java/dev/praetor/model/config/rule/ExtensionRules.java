@@ -24,16 +24,16 @@ final class ExtensionRules {
 
     private ExtensionRules() {}
 
-    static List<String> faults(@Nullable List<EnvoyExtension> extensions) {
-        List<String> faults = new ArrayList<>();
+    static List<String> errors(@Nullable List<EnvoyExtension> extensions) {
+        List<String> errors = new ArrayList<>();
         List<EnvoyExtension> given = EntryValidation.list(extensions);
         for (int index = 0; index < given.size(); index++) {
             String error = validate(given.get(index));
             if (!error.isEmpty()) {
-                faults.add("invalid EnvoyExtensions[" + index + "]" + error);
+                errors.add("invalid EnvoyExtensions[" + index + "]" + error);
             }
         }
-        return faults;
+        return errors;
     }
 
     private static String validate(EnvoyExtension extension) {

@@ -34,7 +34,7 @@ final class HttpRouteRules {
             EntryValidation.require(!host.contains(EntryValidation.ALL), "host " + shown + " must not be a wildcard");
         }
         Routes.requireParents(entry.parents());
-        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
         List<HTTPRouteRule> rules = EntryValidation.list(entry.rules());
         for (int index = 0; index < rules.size(); index++) {
             List<HTTPMatch> matches = EntryValidation.list(rules.get(index).matches());

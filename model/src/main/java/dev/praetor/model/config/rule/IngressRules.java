@@ -25,7 +25,7 @@ final class IngressRules {
         IngressGatewayConfigEntry entry = IngressGatewayConfigEntryBuilder.from(given)
                 .listeners(EntryValidation.each(given.listeners(), IngressRules::normal))
                 .build();
-        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
         requireTls(entry.tls());
         Set<Integer> ports = new HashSet<>();
         for (IngressListener listener : EntryValidation.list(entry.listeners())) {

@@ -33,7 +33,7 @@ final class IntentionRules {
         EntryValidation.require(!given.name().isEmpty(), "Name is required");
         requireName("", given.name());
         requireProviders(given.jwt());
-        EntryValidation.requireNone(EntryValidation.metaFaults(given.meta()));
+        EntryValidation.requireNone(EntryValidation.metaErrors(given.meta()));
         List<SourceIntention> sources = EntryValidation.list(given.sources()).stream()
                 .map(source -> normal(source, given.name()))
                 .map(source -> withIds ? source : withoutId(source))
@@ -153,17 +153,20 @@ final class IntentionRules {
     }
 
     private static void requireHeader(String place, IntentionHTTPHeaderPermission header) {
-        int texts = EntryValidation.count(
+        int strings = EntryValidation.count(
                 !header.exact().isEmpty(),
                 !header.prefix().isEmpty(),
                 !header.suffix().isEmpty(),
                 !header.contains().isEmpty());
         EntryValidation.require(!header.name().isEmpty(), place + " missing required Name field");
         EntryValidation.require(
-                texts + EntryValidation.count(header.present(), !header.regex().isEmpty()) == 1,
+                strings
+                                + EntryValidation.count(
+                                        header.present(), !header.regex().isEmpty())
+                        == 1,
                 place + " should only contain one of Present, Exact, Prefix, Suffix, Contains, or Regex");
         EntryValidation.require(
-                !header.ignoreCase() || texts == 1,
+                !header.ignoreCase() || strings == 1,
                 place + " should set one of Exact, Prefix, Suffix, or Contains when using IgnoreCase");
     }
 }

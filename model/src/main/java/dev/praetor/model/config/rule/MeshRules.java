@@ -22,7 +22,7 @@ final class MeshRules {
     private MeshRules() {}
 
     static MeshConfigEntry checked(MeshConfigEntry entry) {
-        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
         if (entry.tls() != null) {
             requireTls("incoming", entry.tls().incoming());
             requireTls("outgoing", entry.tls().outgoing());
@@ -37,8 +37,8 @@ final class MeshRules {
 
     private static void requireTls(String direction, @Nullable MeshDirectionalTLSConfig tls) {
         if (tls != null) {
-            String fault = TlsRules.fault(tls.tlsMinVersion(), tls.tlsMaxVersion(), tls.cipherSuites());
-            EntryValidation.require(fault.isEmpty(), "error in " + direction + " TLS configuration: " + fault);
+            String error = TlsRules.error(tls.tlsMinVersion(), tls.tlsMaxVersion(), tls.cipherSuites());
+            EntryValidation.require(error.isEmpty(), "error in " + direction + " TLS configuration: " + error);
         }
     }
 

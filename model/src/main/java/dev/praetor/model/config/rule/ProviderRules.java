@@ -29,7 +29,7 @@ final class ProviderRules {
 
     static JWTProviderConfigEntry checked(JWTProviderConfigEntry entry) {
         EntryValidation.require(!entry.name().isEmpty(), "Name is required");
-        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
         JSONWebKeySet keys = entry.jsonWebKeySet();
         if (keys == null) {
             throw new EntryException("JSONWebKeySet is required");

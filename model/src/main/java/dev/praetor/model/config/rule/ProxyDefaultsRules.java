@@ -29,8 +29,8 @@ final class ProxyDefaultsRules {
                 given.name().isEmpty() || given.name().equals(NAME),
                 "invalid name (" + GoQuote.quote(given.name()) + "), only \"global\" is supported");
         requireLogs(given.accessLogs());
-        EntryValidation.requireNone(EntryValidation.metaFaults(given.meta()));
-        EntryValidation.requireNone(ExtensionRules.faults(given.envoyExtensions()));
+        EntryValidation.requireNone(EntryValidation.metaErrors(given.meta()));
+        EntryValidation.requireNone(ExtensionRules.errors(given.envoyExtensions()));
         requireFailover(given.failoverPolicy());
         requireNoPriority(given.prioritizeByLocality());
         MutualTls.requireMode(given.mutualTlsMode());

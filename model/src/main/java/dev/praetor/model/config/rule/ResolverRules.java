@@ -35,7 +35,7 @@ final class ResolverRules {
 
     private void require() {
         EntryValidation.require(!entry.name().isEmpty(), "Name is required");
-        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
         sorted(entry.subsets()).forEach(ResolverRules::requireSubset);
         String defaultSubset = entry.defaultSubset();
         EntryValidation.require(

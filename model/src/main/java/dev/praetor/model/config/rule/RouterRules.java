@@ -38,7 +38,7 @@ final class RouterRules {
                 .routes(EntryValidation.each(given.routes(), RouterRules::normal))
                 .build();
         EntryValidation.require(!entry.name().isEmpty(), "Name is required");
-        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
         List<ServiceRoute> routes = EntryValidation.list(entry.routes());
         for (int index = 0; index < routes.size(); index++) {
             require("Route[" + index + "]", routes.get(index));

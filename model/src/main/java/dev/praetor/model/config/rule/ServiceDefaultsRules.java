@@ -22,7 +22,7 @@ final class ServiceDefaultsRules {
 
     private static final Set<String> PROTOCOLS = Set.of("", "tcp", "http", "http2", "grpc");
     private static final Set<String> BALANCES = Set.of("", "exact_balance");
-    private static final int HIGHEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
     private static final int PERCENT = 100;
 
     private ServiceDefaultsRules() {}
@@ -42,7 +42,7 @@ final class ServiceDefaultsRules {
     }
 
     private static List<String> errors(ServiceConfigEntry entry) {
-        List<String> errors = EntryValidation.metaFaults(entry.meta());
+        List<String> errors = EntryValidation.metaErrors(entry.meta());
         if (!PROTOCOLS.contains(entry.protocol())) {
             errors.add("invalid value for protocol: " + entry.protocol());
         }
@@ -62,7 +62,7 @@ final class ServiceDefaultsRules {
         if (entry.rateLimits() != null) {
             errors.add("invalid rate_limits config. Rate limiting is a consul enterprise feature");
         }
-        errors.addAll(ExtensionRules.faults(entry.envoyExtensions()));
+        errors.addAll(ExtensionRules.errors(entry.envoyExtensions()));
         return errors;
     }
 
@@ -174,7 +174,7 @@ final class ServiceDefaultsRules {
                         + " as an IP or Hostname");
             }
         }
-        if (destination.port() < 1 || destination.port() > HIGHEST_PORT) {
+        if (destination.port() < 1 || destination.port() > MAX_PORT) {
             errors.add("Invalid Port number " + destination.port());
         }
     }

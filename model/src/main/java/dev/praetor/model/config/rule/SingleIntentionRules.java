@@ -21,7 +21,7 @@ public final class SingleIntentionRules {
         if (EntryValidation.bytes(intention.description()) > EntryValidation.META_VALUE_BYTES) {
             errors.add("Description exceeds maximum length " + EntryValidation.META_VALUE_BYTES);
         }
-        errors.addAll(EntryValidation.metaFaults(intention.meta()));
+        errors.addAll(EntryValidation.metaErrors(intention.meta()));
         if (!IntentionRules.ACTIONS.contains(intention.action())) {
             errors.add("Action must be set to 'allow' or 'deny'");
         }

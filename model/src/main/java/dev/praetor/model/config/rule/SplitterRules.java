@@ -19,7 +19,7 @@ final class SplitterRules {
         List<ServiceSplit> splits = EntryValidation.list(entry.splits());
         EntryValidation.require(!entry.name().isEmpty(), "Name is required");
         EntryValidation.require(!splits.isEmpty(), "no splits configured");
-        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
         Set<List<String>> seen = new HashSet<>();
         int sum = 0;
         for (ServiceSplit split : splits) {

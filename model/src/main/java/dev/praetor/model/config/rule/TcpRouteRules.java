@@ -15,7 +15,7 @@ final class TcpRouteRules {
         EntryValidation.require(
                 EntryValidation.list(entry.services()).size() <= 1, "tcp-route currently only supports one service");
         Routes.requireParents(entry.parents());
-        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
         return entry;
     }
 }

@@ -12,7 +12,7 @@ final class TerminatingRules {
     private TerminatingRules() {}
 
     static TerminatingGatewayConfigEntry checked(TerminatingGatewayConfigEntry entry) {
-        EntryValidation.requireNone(EntryValidation.metaFaults(entry.meta()));
+        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
         Set<String> names = new HashSet<>();
         for (LinkedService service : EntryValidation.list(entry.services())) {
             String shown = GoQuote.quote(service.name());

@@ -31,7 +31,7 @@ final class TlsRules {
     private TlsRules() {}
 
     /** Returns the first error, or an empty string. */
-    static String fault(String lowest, String highest, @Nullable List<String> suites) {
+    static String error(String lowest, String highest, @Nullable List<String> suites) {
         for (String version : List.of(lowest, highest)) {
             if (!version.isEmpty() && !version.equals(ANY) && !VERSIONS.contains(version)) {
                 return "no matching TLS version found for " + version + ", please specify one of [" + ANY + ", "
@@ -60,7 +60,7 @@ final class TlsRules {
     }
 
     static void require(String lowest, String highest, @Nullable List<String> suites) {
-        String fault = fault(lowest, highest, suites);
-        EntryValidation.require(fault.isEmpty(), fault);
+        String error = error(lowest, highest, suites);
+        EntryValidation.require(error.isEmpty(), error);
     }
 }

@@ -11,11 +11,11 @@ final class Conversions {
     private Conversions() {}
 
     /** Converts a formula to another type, or returns {@code null} if there is no conversion. */
-    static @Nullable Formula to(Type wanted, Formula formula) {
-        if (formula.type() == wanted) {
+    static @Nullable Formula to(Type expected, Formula formula) {
+        if (formula.type() == expected) {
             return formula;
         }
-        Function<Scope, Object> converted = switch (wanted) {
+        Function<Scope, Object> converted = switch (expected) {
             case STRING -> scope -> text(formula.in(scope));
             case INT ->
                 switch (formula.type()) {
@@ -33,7 +33,7 @@ final class Conversions {
             case BOOL ->
                 formula.type() == Type.STRING ? parsed(formula, "__builtin_StringToBool", GoNumbers::parseBool) : null;
         };
-        return converted == null ? null : new Formula(wanted, converted);
+        return converted == null ? null : new Formula(expected, converted);
     }
 
     private static String text(Object value) {

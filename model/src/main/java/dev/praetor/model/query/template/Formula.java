@@ -13,7 +13,7 @@ record Formula(Type type, Function<Scope, Object> evaluation) {
         return evaluation.apply(scope);
     }
 
-    boolean truth(Scope scope) {
+    boolean evaluateCondition(Scope scope) {
         return (Boolean) in(scope);
     }
 

@@ -34,7 +34,8 @@ final class Operations {
     private static Formula logic(Formula left, Formula right, BiFunction<Boolean, Boolean, Boolean> operation) {
         Formula first = bool(left);
         Formula second = bool(right);
-        return new Formula(Type.BOOL, scope -> operation.apply(first.truth(scope), second.truth(scope)));
+        return new Formula(
+                Type.BOOL, scope -> operation.apply(first.evaluateCondition(scope), second.evaluateCondition(scope)));
     }
 
     private static Formula bool(Formula operand) {
@@ -46,10 +47,10 @@ final class Operations {
         return converted;
     }
 
-    private static Formula operand(int number, Type wanted, Formula operand) {
-        Formula converted = Conversions.to(wanted, operand);
+    private static Formula operand(int number, Type expected, Formula operand) {
+        Formula converted = Conversions.to(expected, operand);
         if (converted == null) {
-            throw new TemplateException("operand " + number + " should be " + wanted.goName() + ", got "
+            throw new TemplateException("operand " + number + " should be " + expected.goName() + ", got "
                     + operand.type().goName());
         }
         return converted;
@@ -63,7 +64,7 @@ final class Operations {
 
     private static int order(Type type, Formula left, Formula right, Scope scope) {
         return switch (type) {
-            case BOOL -> Boolean.compare(left.truth(scope), right.truth(scope));
+            case BOOL -> Boolean.compare(left.evaluateCondition(scope), right.evaluateCondition(scope));
             case STRING -> left.text(scope).compareTo(right.text(scope));
             case INT -> Long.compare(left.whole(scope), right.whole(scope));
             case FLOAT -> Double.compare(left.decimal(scope), right.decimal(scope));

@@ -228,22 +228,22 @@ final class Parser {
         return List.copyOf(arguments);
     }
 
-    private void require(TokenKind kind, String wanted) {
+    private void require(TokenKind kind, String expected) {
         Token token = tokens.read();
         if (token.kind() != kind) {
-            throw unexpected(wanted, token);
+            throw unexpected(expected, token);
         }
     }
 
-    private void requireOperator(String operator, String wanted) {
+    private void requireOperator(String operator, String expected) {
         Token token = tokens.read();
         if (!token.isOperator(operator)) {
-            throw unexpected(wanted, token);
+            throw unexpected(expected, token);
         }
     }
 
-    private static TemplateException unexpected(String wanted, Token found) {
-        return error(found.position(), "expected " + wanted + " but found " + found.description());
+    private static TemplateException unexpected(String expected, Token found) {
+        return error(found.position(), "expected " + expected + " but found " + found.description());
     }
 
     private static TemplateException error(Position position, String message) {

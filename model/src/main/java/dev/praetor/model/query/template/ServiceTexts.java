@@ -54,23 +54,23 @@ final class ServiceTexts {
     }
 
     private static @Nullable List<String> list(
-            String path, @Nullable List<String> texts, BinaryOperator<String> change) {
-        if (texts == null) {
+            String path, @Nullable List<String> strings, BinaryOperator<String> change) {
+        if (strings == null) {
             return null;
         }
-        List<String> changed = new ArrayList<>(texts.size());
-        for (String text : texts) {
+        List<String> changed = new ArrayList<>(strings.size());
+        for (String text : strings) {
             changed.add(change.apply(path + "[" + changed.size() + "]", text));
         }
         return List.copyOf(changed);
     }
 
     private static @Nullable Map<String, String> map(
-            String path, @Nullable Map<String, String> texts, BinaryOperator<String> change) {
-        if (texts == null) {
+            String path, @Nullable Map<String, String> strings, BinaryOperator<String> change) {
+        if (strings == null) {
             return null;
         }
-        Map<String, String> changed = new TreeMap<>(texts);
+        Map<String, String> changed = new TreeMap<>(strings);
         changed.replaceAll((key, text) -> change.apply(path + "[" + key + "]", text));
         return Map.copyOf(changed);
     }

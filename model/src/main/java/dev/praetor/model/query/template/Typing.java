@@ -78,7 +78,7 @@ final class Typing {
                             + whenFalse.type().description());
         }
         return new Formula(type, scope -> {
-            boolean holds = decided.truth(scope);
+            boolean holds = decided.evaluateCondition(scope);
             Object one = first.in(scope);
             Object other = second.in(scope);
             return holds ? one : other;

@@ -24,21 +24,21 @@ class AccessExplainerTest {
                 allowByDefault);
     }
 
-    private static List<AccessCheck> questions() {
-        List<AccessCheck> questions = new ArrayList<>();
+    private static List<AccessCheck> requests() {
+        List<AccessCheck> requests = new ArrayList<>();
         for (Resource resource : Resource.values()) {
             for (Access access : Access.values()) {
                 if (access != Access.LIST || resource == Resource.KEY) {
                     for (String name : List.of("", "a", "aé", "aa", "aaz", "é", "*")) {
-                        questions.add(new AccessCheck(resource, access, name, false));
+                        requests.add(new AccessCheck(resource, access, name, false));
                     }
                 }
             }
         }
         for (String name : List.of("", "a", "aé")) {
-            questions.add(new AccessCheck(Resource.KEY, Access.WRITE, name, true));
+            requests.add(new AccessCheck(Resource.KEY, Access.WRITE, name, true));
         }
-        return questions;
+        return requests;
     }
 
     @Test
@@ -47,25 +47,25 @@ class AccessExplainerTest {
         for (int round = 0; round < 100; round++) {
             NaiveAuthorizer naive = NaiveAuthorizer.random(random);
             List<NamedRules> policies = new ArrayList<>();
-            for (String text : naive.texts()) {
+            for (String text : naive.strings()) {
                 policies.add(new NamedRules("policy-" + policies.size(), RuleSet.parse(text)));
             }
             AccessExplainer explainer = new AccessExplainer(policies, naive.allowByDefault());
             Authorizer authorizer = authorizer(policies, "", naive.allowByDefault());
-            for (AccessCheck question : questions()) {
-                AccessExplanation explanation = explainer.explain(question);
-                String what = "seed %d round %d: %s with %s: %s".formatted(seed, round, question, naive, explanation);
-                boolean allowed = question.isAllowedBy(authorizer);
+            for (AccessCheck request : requests()) {
+                AccessExplanation explanation = explainer.explain(request);
+                String what = "seed %d round %d: %s with %s: %s".formatted(seed, round, request, naive, explanation);
+                boolean allowed = request.isAllowedBy(authorizer);
                 assertThat(explanation.allowed()).as(what).isEqualTo(allowed);
                 assertThat(explanation.policy().isEmpty())
                         .as(what)
                         .isEqualTo(explanation.rule().isEmpty());
                 boolean byDefault = explanation.rule().isEmpty() ? naive.allowByDefault() : !allowed;
-                assertThat(question.isAllowedBy(authorizer(List.of(), explanation.rule(), byDefault)))
+                assertThat(request.isAllowedBy(authorizer(List.of(), explanation.rule(), byDefault)))
                         .as(what)
                         .isEqualTo(allowed);
                 boolean helps =
-                        question.isAllowedBy(authorizer(policies, explanation.missing(), naive.allowByDefault()));
+                        request.isAllowedBy(authorizer(policies, explanation.missing(), naive.allowByDefault()));
                 assertThat(helps)
                         .as(what)
                         .isEqualTo(allowed || !explanation.missing().isEmpty());

@@ -17,7 +17,7 @@ class AuthorizerModelTest {
 
     private static Authorizer authorizer(NaiveAuthorizer naive) throws RulesException {
         List<RuleSet> policies = new ArrayList<>();
-        for (String text : naive.texts()) {
+        for (String text : naive.strings()) {
             policies.add(RuleSet.parse(text));
         }
         return Authorizer.of(policies, naive.allowByDefault());

@@ -23,8 +23,8 @@ class AuthorizerTest {
         for (String policy : policies) {
             try {
                 parsed.add(RuleSet.parse(policy));
-            } catch (RulesException fault) {
-                throw new AssertionError(policy, fault);
+            } catch (RulesException error) {
+                throw new AssertionError(policy, error);
             }
         }
         return parsed;

@@ -71,7 +71,7 @@ class RulesFuzzTest {
         Random random = new Random(seed);
         for (int round = 0; round < 10_000; round++) {
             StringBuilder text = new StringBuilder(
-                    String.join("\n", NaiveAuthorizer.random(random).texts()));
+                    String.join("\n", NaiveAuthorizer.random(random).strings()));
             for (int damage = random.nextInt(3); damage > 0 && !text.isEmpty(); damage--) {
                 int at = random.nextInt(text.length());
                 String piece = random.nextBoolean() ? "" : PIECES.get(random.nextInt(PIECES.size()));

@@ -47,18 +47,18 @@ class SyntheticPoliciesTest {
 
     @Test
     void reportsInvalidVariables() {
-        assertThat(SyntheticPolicies.fault(PolicyTemplate.SERVICE, "A b"))
+        assertThat(SyntheticPolicies.error(PolicyTemplate.SERVICE, "A b"))
                 .isEqualTo("service identity \"A b\" has an invalid name. "
                         + "Only lowercase alphanumeric characters, '-' and '_' are allowed");
-        assertThat(SyntheticPolicies.fault(PolicyTemplate.NODE, ""))
+        assertThat(SyntheticPolicies.error(PolicyTemplate.NODE, ""))
                 .isEqualTo("node identity \"\"  has an invalid name. "
                         + "Only lowercase alphanumeric characters, '-' and '_' are allowed");
-        assertThat(SyntheticPolicies.fault(PolicyTemplate.API_GATEWAY, ""))
+        assertThat(SyntheticPolicies.error(PolicyTemplate.API_GATEWAY, ""))
                 .isEqualTo("1 error occurred:\n\t* name is required\n\n");
-        assertThat(SyntheticPolicies.fault(PolicyTemplate.API_GATEWAY, null))
+        assertThat(SyntheticPolicies.error(PolicyTemplate.API_GATEWAY, null))
                 .isEqualTo("1 error occurred:\n\t* Invalid type. Expected: object, given: null\n\n");
-        assertThat(SyntheticPolicies.fault(PolicyTemplate.SERVICE, "web")).isNull();
-        assertThat(SyntheticPolicies.fault(PolicyTemplate.DNS, null)).isNull();
+        assertThat(SyntheticPolicies.error(PolicyTemplate.SERVICE, "web")).isNull();
+        assertThat(SyntheticPolicies.error(PolicyTemplate.DNS, null)).isNull();
     }
 
     @Test

@@ -8,15 +8,15 @@ import org.junit.jupiter.api.Test;
 
 final class ExtensionRulesTest {
 
-    private static List<String> faults(String version) {
-        return ExtensionRules.faults(List.of(new EnvoyExtension("builtin/lua", false, null, "", version)));
+    private static List<String> errors(String version) {
+        return ExtensionRules.errors(List.of(new EnvoyExtension("builtin/lua", false, null, "", version)));
     }
 
     @Test
     void checksLongVersionConstraintsWithoutRecursion() {
-        assertThat(faults(" >= v1.2.3-rc.1, <2")).isEmpty();
-        assertThat(faults("1" + ".1".repeat(200_000))).isEmpty();
-        assertThat(faults("1" + ".1".repeat(200_000) + "."))
+        assertThat(errors(" >= v1.2.3-rc.1, <2")).isEmpty();
+        assertThat(errors("1" + ".1".repeat(200_000))).isEmpty();
+        assertThat(errors("1" + ".1".repeat(200_000) + "."))
                 .singleElement()
                 .asString()
                 .contains("Malformed constraint");

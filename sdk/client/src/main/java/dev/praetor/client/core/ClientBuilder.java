@@ -148,7 +148,7 @@ public final class ClientBuilder implements PraetorClient.Builder {
      */
     private @Nullable SSLContext tlsOrNone() {
         boolean needed = addresses.stream().anyMatch(Address::isSecure);
-        return tls == null && !needed ? PemFiles.nobody() : tls;
+        return tls == null && !needed ? PemFiles.trustingNobody() : tls;
     }
 
     /** Returns a single-thread executor whose thread exits when idle. */

@@ -37,7 +37,7 @@ final class Candidate implements AutoCloseable {
     /**
      * @param election blocks until this client is elected
      */
-    static Candidate stand(Cluster cluster, Supplier<HeldLock> election, Consumer<HeldLock> task) {
+    static Candidate campaign(Cluster cluster, Supplier<HeldLock> election, Consumer<HeldLock> task) {
         Candidate candidate = new Candidate(election, task, cluster.workers()::isShutdown);
         cluster.workers().execute(candidate::run);
         return candidate;

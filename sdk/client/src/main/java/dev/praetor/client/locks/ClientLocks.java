@@ -26,6 +26,6 @@ public record ClientLocks(Cluster cluster) implements Locks {
 
     @Override
     public AutoCloseable lead(String key, Consumer<HeldLock> task) {
-        return Candidate.stand(cluster, () -> acquire(key), task);
+        return Candidate.campaign(cluster, () -> acquire(key), task);
     }
 }

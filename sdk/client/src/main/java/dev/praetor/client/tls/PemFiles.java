@@ -32,7 +32,7 @@ public final class PemFiles {
     }
 
     /** Returns a context that trusts no certificate. */
-    public static SSLContext nobody() {
+    public static SSLContext trustingNobody() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(new KeyManager[0], new TrustManager[0], null);

@@ -13,7 +13,7 @@ public interface Host extends AutoCloseable {
      * @return the response
      * @throws IllegalArgumentException if the request fails
      */
-    String ask(String... words);
+    String call(String... words);
 
     /** Stops the servers. Idempotent. */
     @Override

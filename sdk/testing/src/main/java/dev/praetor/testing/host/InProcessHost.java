@@ -72,7 +72,7 @@ final class InProcessHost implements Host {
     }
 
     @Override
-    public synchronized String ask(String... words) {
+    public synchronized String call(String... words) {
         return withServerClassLoader(() -> requests.apply(List.of(words)));
     }
 
@@ -80,7 +80,7 @@ final class InProcessHost implements Host {
     public synchronized void close() {
         if (!closed) {
             closed = true;
-            ask("close");
+            call("close");
         }
     }
 }

@@ -45,7 +45,7 @@ final class SubprocessHost implements Host {
     }
 
     @Override
-    public synchronized String ask(String... words) {
+    public synchronized String call(String... words) {
         try {
             requests.write(Arrays.stream(words)
                     .map(word -> URLEncoder.encode(word, StandardCharsets.UTF_8))

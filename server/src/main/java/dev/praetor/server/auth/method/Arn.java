@@ -56,9 +56,9 @@ public record Arn(String partition, String account, boolean isUser, String name)
         return "arn:" + partition + ":iam::" + account + ":" + (isUser ? "user" : "role") + "/" + name;
     }
 
-    private static void checkLength(String text, String[] parts, int least) throws MethodException {
-        if (parts.length < least) {
-            throw unrecognized(GoQuote.quote(text) + " contains fewer than " + least + " slash-separated parts");
+    private static void checkLength(String text, String[] parts, int min) throws MethodException {
+        if (parts.length < min) {
+            throw unrecognized(GoQuote.quote(text) + " contains fewer than " + min + " slash-separated parts");
         }
     }
 

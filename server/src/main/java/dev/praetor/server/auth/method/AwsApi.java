@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AwsApi {
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
 
     /** No retry starts after this, whatever the Config allows, because a client is waiting. */
     private static final Duration LAST_TRY = Duration.ofSeconds(20);
@@ -40,16 +40,16 @@ final class AwsApi {
      */
     Caller caller(SignedRequest request) throws MethodException {
         String text = send(request, settings.stsEndpoint(), "sts");
-        XmlElement answer;
+        XmlElement response;
         try {
-            answer = XmlElement.parse(text.strip());
+            response = XmlElement.parse(text.strip());
         } catch (MethodException malformed) {
             throw new MethodException("error parsing STS response");
         }
-        if (!answer.name().equals("GetCallerIdentityResponse")) {
+        if (!response.name().equals("GetCallerIdentityResponse")) {
             throw new MethodException("error parsing STS response");
         }
-        List<XmlElement> identities = answer.children("GetCallerIdentityResult");
+        List<XmlElement> identities = response.children("GetCallerIdentityResult");
         if (identities.size() != 1) {
             throw new MethodException("received " + identities.size() + " identities in STS response but expected 1");
         }
@@ -76,13 +76,13 @@ final class AwsApi {
         if (!text.startsWith("<")) {
             throw new MethodException("body of GetRole or GetUser is invalid");
         }
-        XmlElement answer = XmlElement.parse(text);
-        if (!answer.name().equals(action + "Response")) {
+        XmlElement response = XmlElement.parse(text);
+        if (!response.name().equals(action + "Response")) {
             throw new MethodException(
-                    "expected element type <" + action + "Response> but have <" + answer.name() + ">");
+                    "expected element type <" + action + "Response> but have <" + response.name() + ">");
         }
         String kind = action.substring("Get".length());
-        List<XmlElement> entities = answer.children(action + "Result").stream()
+        List<XmlElement> entities = response.children(action + "Result").stream()
                 .flatMap(result -> result.children(kind).stream())
                 .toList();
         if (entities.size() != 1) {
@@ -101,33 +101,33 @@ final class AwsApi {
      * @param endpoint the configured endpoint; {@code null} for the AWS endpoint that the request was signed for
      */
     private String send(SignedRequest request, @Nullable Url endpoint, String service) throws MethodException {
-        WebResponse answer =
-                answer(request.to(endpoint == null ? AmazonHosts.endpoint(request.url(), service) : endpoint));
-        if (!answer.header("content-type").equals("text/xml")) {
+        WebResponse response =
+                response(request.to(endpoint == null ? AmazonHosts.endpoint(request.url(), service) : endpoint));
+        if (!response.header("content-type").equals("text/xml")) {
             throw new MethodException("response body is invalid");
         }
-        if (answer.code() != 200) {
-            throw new MethodException("received error code " + answer.code() + ": " + answer.excerpt());
+        if (response.code() != 200) {
+            throw new MethodException("received error code " + response.code() + ": " + response.excerpt());
         }
-        return answer.text();
+        return response.text();
     }
 
-    private WebResponse answer(WebRequest question) throws MethodException {
+    private WebResponse response(WebRequest request) throws MethodException {
         long begin = clock.nanoTime();
-        Duration pause = FIRST_PAUSE;
+        Duration pause = INITIAL_BACKOFF;
         for (long attempt = 1; ; attempt++) {
             String failure = "";
             try {
-                WebResponse answer = client.ask(question);
-                if (!isBusy(answer.code())) {
-                    return answer;
+                WebResponse response = client.call(request);
+                if (!isBusy(response.code())) {
+                    return response;
                 }
             } catch (IOException failed) {
                 failure = ": " + failed.getMessage();
             }
             long next = clock.nanoTime() - begin + pause.toNanos();
             if (attempt > settings.retries() || next > LAST_TRY.toNanos()) {
-                throw new MethodException("error making request: POST " + question.url() + " giving up after " + attempt
+                throw new MethodException("error making request: POST " + request.url() + " giving up after " + attempt
                         + " attempt(s)" + failure);
             }
             pause(pause);

@@ -32,14 +32,14 @@ record AwsSettings(
      */
     static AwsSettings of(Map<String, @Nullable Object> config) throws MethodException {
         ConfigReader reader = new ConfigReader(config);
-        List<String> principals = reader.texts("BoundIAMPrincipalARNs");
+        List<String> principals = reader.strings("BoundIAMPrincipalARNs");
         boolean details = reader.flag("EnableIAMEntityDetails");
-        List<String> tags = reader.texts("IAMEntityTags");
+        List<String> tags = reader.strings("IAMEntityTags");
         String serverId = reader.text("ServerIDHeaderValue");
         long retries = reader.whole("MaxRetries", "int");
         String stsEndpoint = reader.text("STSEndpoint");
         String iamEndpoint = reader.text("IAMEndpoint");
-        List<String> allowedHeaders = reader.texts("AllowedSTSHeaderValues");
+        List<String> allowedHeaders = reader.strings("AllowedSTSHeaderValues");
         reader.finish();
         if (principals.isEmpty()) {
             throw new MethodException("BoundIAMPrincipalARNs is required and must have at least 1 entry");

@@ -22,7 +22,7 @@ record AwsToken(SignedRequest identity, @Nullable SignedRequest entity, String e
     private static final String BODY = ENTITY + "Body";
 
     /** The standard signature headers. Any other {@code X-Amz-…} header might change how AWS handles the request. */
-    private static final Set<String> USUAL_HEADERS = Set.of(
+    private static final Set<String> DEFAULT_HEADERS = Set.of(
             "x-amz-algorithm",
             "x-amz-content-sha256",
             "x-amz-credential",
@@ -44,7 +44,7 @@ record AwsToken(SignedRequest identity, @Nullable SignedRequest entity, String e
         for (String name : identity.headers().keySet()) {
             String lower = name.toLowerCase(Locale.ROOT);
             if (lower.startsWith("x-amz-")
-                    && !USUAL_HEADERS.contains(lower)
+                    && !DEFAULT_HEADERS.contains(lower)
                     && settings.allowedHeaders().stream().noneMatch(name::equalsIgnoreCase)) {
                 throw new MethodException("invalid request header: " + canonical(lower));
             }

@@ -139,9 +139,9 @@ public final class Bindings {
                         "Bind name for templated-policy bind type does not match existing template name: " + template);
             }
             String variable = variable(rule.variable());
-            String fault = templates.fault(template, variable);
-            if (fault != null) {
-                throw new MethodException("templated policy failed validation: " + fault);
+            String error = templates.error(template, variable);
+            if (error != null) {
+                throw new MethodException("templated policy failed validation: " + error);
             }
             return new Grants.TemplatedPolicy(template, variable);
         }

@@ -82,7 +82,7 @@ record ClaimMapping(Map<String, String> values, Map<String, String> lists) {
         if (value instanceof Map<?, ?>) {
             throw new MethodException(GoQuote.quote(claim) + " list claim could not be converted to string list");
         }
-        List<String> texts = new ArrayList<>();
+        List<String> strings = new ArrayList<>();
         for (Object each : value instanceof List<?> list ? list : List.of(value)) {
             String text = text(each);
             if (text == null) {
@@ -90,10 +90,10 @@ record ClaimMapping(Map<String, String> values, Map<String, String> lists) {
                         + " list claim could not be parsed as string");
             }
             if (!text.isEmpty()) {
-                texts.add(text);
+                strings.add(text);
             }
         }
-        return texts;
+        return strings;
     }
 
     /** Truncates numbers to integers. Returns {@code null} if the value is not a scalar. */

@@ -44,36 +44,36 @@ final class ConfigReader {
     }
 
     /** Returns an empty list if absent. */
-    List<String> texts(String name) {
+    List<String> strings(String name) {
         Object value = take(name);
         if (value == null || value instanceof Map<?, ?> map && map.isEmpty()) {
             return List.of();
         }
         List<?> values = value instanceof List<?> list ? list : List.of(value);
-        List<String> texts = new ArrayList<>();
+        List<String> strings = new ArrayList<>();
         for (Object each : values) {
-            texts.add(text(name + "[" + texts.size() + "]", each));
+            strings.add(text(name + "[" + strings.size() + "]", each));
         }
-        return texts;
+        return strings;
     }
 
     /** Returns a map sorted by key, empty if absent. */
     Map<String, String> textMap(String name) {
-        Map<String, String> texts = new TreeMap<>();
+        Map<String, String> strings = new TreeMap<>();
         Object value = take(name);
         if (value instanceof List<?> maps) {
             for (int index = 0; index < maps.size(); index++) {
-                addAll(texts, name + "[" + index + "]", maps.get(index));
+                addAll(strings, name + "[" + index + "]", maps.get(index));
             }
         } else {
-            addAll(texts, name, value);
+            addAll(strings, name, value);
         }
-        return texts;
+        return strings;
     }
 
-    private void addAll(Map<String, String> texts, String name, @Nullable Object value) {
+    private void addAll(Map<String, String> strings, String name, @Nullable Object value) {
         if (value instanceof Map<?, ?> map) {
-            map.forEach((key, each) -> texts.put(String.valueOf(key), text(name + "[" + key + "]", each)));
+            map.forEach((key, each) -> strings.put(String.valueOf(key), text(name + "[" + key + "]", each)));
         } else if (value != null) {
             errors.add("'" + name + "' expected a map, got '" + kind(value) + "'");
         }
@@ -165,8 +165,8 @@ final class ConfigReader {
         return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
     }
 
-    private void unexpected(String name, String wanted, Object value) {
-        errors.add("'" + name + "' expected type '" + wanted + "', got unconvertible type '" + GoText.type(value)
+    private void unexpected(String name, String expected, Object value) {
+        errors.add("'" + name + "' expected type '" + expected + "', got unconvertible type '" + GoText.type(value)
                 + "', value: '" + GoText.of(value) + "'");
     }
 

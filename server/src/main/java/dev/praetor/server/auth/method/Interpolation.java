@@ -82,11 +82,11 @@ final class Interpolation {
                 || character == '-';
     }
 
-    private MethodException unexpected(String wanted) {
+    private MethodException unexpected(String expected) {
         String found = at == text.length()
                 ? "end of string"
                 : GoQuote.quote(text.substring(at, text.offsetByCodePoints(at, 1)));
-        return new MethodException("parse error at " + position(at) + ": expected " + wanted + " but found " + found);
+        return new MethodException("parse error at " + position(at) + ": expected " + expected + " but found " + found);
     }
 
     /** Returns the 1-based line and column. */

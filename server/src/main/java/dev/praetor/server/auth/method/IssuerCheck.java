@@ -29,26 +29,26 @@ record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource sour
      * @throws MethodException with Consul's message if discovery fails
      */
     static IssuerCheck of(JwtSettings settings, KeyDocuments documents, Clock clock) throws MethodException {
-        WebResponse answer;
+        WebResponse response;
         try {
             Url url = Url.parse(settings.discoveryUrl());
-            answer = documents.get(url.with(DOCUMENT, url.query()));
+            response = documents.get(url.with(DOCUMENT, url.query()));
         } catch (IOException failed) {
             throw new MethodException(String.valueOf(failed.getMessage()));
         }
-        if (answer.code() != 200) {
-            throw new MethodException(answer.status() + ": " + answer.excerpt());
+        if (response.code() != 200) {
+            throw new MethodException(response.status() + ": " + response.excerpt());
         }
         JsonObject document;
         String issuer;
         String keys;
         try {
-            document = JsonObject.parse(answer.body(), "oidc.providerJSON");
+            document = JsonObject.parse(response.body(), "oidc.providerJSON");
             issuer = document.text("issuer");
             keys = document.text("jwks_uri");
         } catch (MethodException malformed) {
             throw new MethodException("oidc: failed to decode provider discovery object: "
-                    + KeyDocuments.unreadable(answer, malformed.text()));
+                    + KeyDocuments.unreadable(response, malformed.text()));
         }
         if (!issuer.equals(settings.discoveryUrl())) {
             throw new MethodException("oidc: issuer did not match the issuer returned by provider, expected "

@@ -32,11 +32,11 @@ record JsonObject(String type, Map<String, @Nullable Object> members) {
         if (parsed instanceof Map<?, ?> members) {
             return new JsonObject(type, (Map<String, @Nullable Object>) members);
         }
-        throw unfit(parsed, "value of type " + type);
+        throw wrongType(parsed, "value of type " + type);
     }
 
     /** Returns Go's type mismatch error. */
-    static MethodException unfit(@Nullable Object value, String wanted) {
+    static MethodException wrongType(@Nullable Object value, String expected) {
         String kind = switch (value) {
             case null -> "null";
             case Map<?, ?> map -> "object";
@@ -45,7 +45,7 @@ record JsonObject(String type, Map<String, @Nullable Object> members) {
             case Boolean flag -> "bool";
             default -> "number";
         };
-        return new MethodException("json: cannot unmarshal " + kind + " into Go " + wanted);
+        return new MethodException("json: cannot unmarshal " + kind + " into Go " + expected);
     }
 
     @Nullable
@@ -63,7 +63,7 @@ record JsonObject(String type, Map<String, @Nullable Object> members) {
         if (value == null || value instanceof String) {
             return value == null ? "" : (String) value;
         }
-        throw unfit(value, "struct field " + field(name) + " of type string");
+        throw wrongType(value, "struct field " + field(name) + " of type string");
     }
 
     /** Returns Go's name for a field. Anonymous types have an empty type name. */

@@ -49,13 +49,13 @@ record JwtSettings(
      */
     static JwtSettings of(Map<String, @Nullable Object> config) throws MethodException {
         ConfigReader reader = new ConfigReader(config);
-        List<String> pems = reader.texts("JWTValidationPubKeys");
+        List<String> pems = reader.strings("JWTValidationPubKeys");
         String keysUrl = reader.text("JWKSURL");
         String keysAuthority = reader.text("JWKSCACert");
         String discoveryUrl = reader.text("OIDCDiscoveryURL");
         String discoveryAuthority = reader.text("OIDCDiscoveryCACert");
-        List<String> algorithms = reader.texts("JWTSupportedAlgs");
-        List<String> audiences = reader.texts("BoundAudiences");
+        List<String> algorithms = reader.strings("JWTSupportedAlgs");
+        List<String> audiences = reader.strings("BoundAudiences");
         String issuer = reader.text("BoundIssuer");
         Map<String, String> values = reader.textMap("ClaimMappings");
         Map<String, String> lists = reader.textMap("ListClaimMappings");

@@ -108,27 +108,27 @@ final class KeySource {
     }
 
     private WebResponse request() throws MethodException {
-        WebResponse answer;
+        WebResponse response;
         try {
-            answer = documents.get(Url.parse(url));
+            response = documents.get(Url.parse(url));
         } catch (MethodException malformed) {
             throw new MethodException("fetching keys oidc: can't create request: " + malformed.text());
         } catch (IOException failed) {
             throw new MethodException("fetching keys oidc: get keys failed " + failed.getMessage());
         }
-        if (answer.code() != 200) {
+        if (response.code() != 200) {
             throw new MethodException(
-                    "fetching keys oidc: get keys failed: " + answer.status() + " " + answer.excerpt());
+                    "fetching keys oidc: get keys failed: " + response.status() + " " + response.excerpt());
         }
-        return answer;
+        return response;
     }
 
-    private static List<TrustedKey> keys(WebResponse answer) throws MethodException {
+    private static List<TrustedKey> keys(WebResponse response) throws MethodException {
         try {
-            return TrustedKey.ofSet(answer.body());
+            return TrustedKey.ofSet(response.body());
         } catch (MethodException malformed) {
             throw new MethodException("fetching keys oidc: failed to decode keys: "
-                    + KeyDocuments.unreadable(answer, malformed.text()) + " " + answer.excerpt());
+                    + KeyDocuments.unreadable(response, malformed.text()) + " " + response.excerpt());
         }
     }
 }

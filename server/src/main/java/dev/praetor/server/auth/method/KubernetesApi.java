@@ -74,7 +74,7 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
                 "{\"kind\":\"TokenReview\",\"apiVersion\":\"authentication.k8s.io/v1\",\"spec\":{\"token\":");
         JsonText.quote(body, reviewed);
         Url url = base.with("/apis/authentication.k8s.io/v1/tokenreviews", "");
-        return ask(WebRequest.post(url, headers(), body.append("}}").toString()), "post " + REVIEWS);
+        return call(WebRequest.post(url, headers(), body.append("}}").toString()), "post " + REVIEWS);
     }
 
     /** Fetches a {@code ServiceAccount}. */
@@ -82,7 +82,7 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
         checkPart("namespace", namespace);
         checkPart("resource name", name);
         Url url = base.with("/api/v1/namespaces/" + namespace + "/serviceaccounts/" + name, "");
-        return ask(WebRequest.get(url, headers()), "get serviceaccounts " + name);
+        return call(WebRequest.get(url, headers()), "get serviceaccounts " + name);
     }
 
     /** Validates a name that becomes a path segment. Kubernetes names consist of letters, digits, hyphens and dots. */
@@ -109,28 +109,28 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
                 "Content-Type", List.of("application/json"));
     }
 
-    private Map<?, ?> ask(WebRequest question, String shown) throws MethodException {
-        WebResponse answer;
+    private Map<?, ?> call(WebRequest request, String shown) throws MethodException {
+        WebResponse response;
         try {
-            answer = client.send(question);
+            response = client.send(request);
         } catch (IOException failed) {
             throw new MethodException(String.valueOf(failed.getMessage()));
         }
         JsonObject object = null;
-        String fault = "";
+        String error = "";
         try {
-            object = JsonObject.parse(answer.body(), "struct");
+            object = JsonObject.parse(response.body(), "struct");
         } catch (MethodException malformed) {
-            fault = "couldn't get version/kind; json parse error: " + malformed.text();
+            error = "couldn't get version/kind; json parse error: " + malformed.text();
         }
         if (object != null && "Status".equals(object.get("kind")) && object.get("message") instanceof String message) {
             throw new MethodException(message);
         }
-        if (answer.code() < 200 || answer.code() > 299) {
-            throw new MethodException(reason(answer.code()) + " (" + shown + ")");
+        if (response.code() < 200 || response.code() > 299) {
+            throw new MethodException(reason(response.code()) + " (" + shown + ")");
         }
         if (object == null) {
-            throw new MethodException(fault);
+            throw new MethodException(error);
         }
         return object.members();
     }

@@ -3,7 +3,7 @@ package dev.praetor.server.auth.method;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
-import dev.praetor.base.tls.SystemAuthorities;
+import dev.praetor.base.tls.SystemCas;
 
 /**
  * The dependencies of auth methods, replaceable in tests.
@@ -11,16 +11,16 @@ import dev.praetor.base.tls.SystemAuthorities;
  * @param clock checks the validity period of tokens
  * @param timers enforce request timeouts
  * @param proxies the proxy settings for key and Kubernetes requests; AWS requests never use a proxy
- * @param authorities the CAs to trust when a method's Config names none
+ * @param cas the CAs to trust when a method's Config names none
  */
-public record MethodTools(Clock clock, Timers timers, ProxySettings proxies, SystemAuthorities authorities) {
+public record MethodTools(Clock clock, Timers timers, ProxySettings proxies, SystemCas cas) {
 
     /** Trusts the CAs that this process's environment selects. */
     public MethodTools(Clock clock, Timers timers, ProxySettings proxies) {
-        this(clock, timers, proxies, SystemAuthorities.of(System.getenv()));
+        this(clock, timers, proxies, SystemCas.of(System.getenv()));
     }
 
     MethodTools withoutProxies() {
-        return new MethodTools(clock, timers, ProxySettings.NONE, authorities);
+        return new MethodTools(clock, timers, ProxySettings.NONE, cas);
     }
 }

@@ -56,7 +56,7 @@ final class Pem {
             } catch (InvalidKeySpecException otherType) {
                 // Try the next type.
             } catch (GeneralSecurityException missing) {
-                throw new IllegalStateException("every JDK knows " + type, missing);
+                throw new IllegalStateException("every JDK supports " + type, missing);
             }
         }
         return null;

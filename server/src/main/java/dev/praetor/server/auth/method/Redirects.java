@@ -32,7 +32,7 @@ final class Redirects {
     WebResponse follow(WebRequest first) throws IOException {
         WebRequest request = first;
         for (int count = 0; count < MAX_REDIRECTS; count++) {
-            WebResponse response = client.ask(request);
+            WebResponse response = client.call(request);
             String location = response.header("location");
             boolean keepMethod = KEEP_METHOD.contains(response.code());
             if (location.isEmpty() || !keepMethod && !CHANGE_TO_GET.contains(response.code())) {

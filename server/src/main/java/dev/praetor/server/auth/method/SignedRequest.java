@@ -26,23 +26,23 @@ record SignedRequest(Url url, Map<String, List<String>> headers, String body) {
         JsonObject given = JsonObject.parse(json.getBytes(StandardCharsets.UTF_8), "http.Header");
         Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (Map.Entry<String, @Nullable Object> header : given.members().entrySet()) {
-            headers.computeIfAbsent(header.getKey(), name -> new ArrayList<>()).addAll(texts(header.getValue()));
+            headers.computeIfAbsent(header.getKey(), name -> new ArrayList<>()).addAll(strings(header.getValue()));
         }
         return headers;
     }
 
-    private static List<String> texts(@Nullable Object value) throws MethodException {
+    private static List<String> strings(@Nullable Object value) throws MethodException {
         if (!(value instanceof List<?> list)) {
-            throw JsonObject.unfit(value, "value of type []string");
+            throw JsonObject.wrongType(value, "value of type []string");
         }
-        List<String> texts = new ArrayList<>();
+        List<String> strings = new ArrayList<>();
         for (Object each : list) {
             if (!(each instanceof String text)) {
-                throw JsonObject.unfit(each, "value of type string");
+                throw JsonObject.wrongType(each, "value of type string");
             }
-            texts.add(text);
+            strings.add(text);
         }
-        return texts;
+        return strings;
     }
 
     /**
@@ -65,13 +65,13 @@ record SignedRequest(Url url, Map<String, List<String>> headers, String body) {
      *
      * @throws MethodException with Consul's message
      */
-    void checkSignedHeader(String name, String wanted) throws MethodException {
+    void checkSignedHeader(String name, String expected) throws MethodException {
         String given = String.join(",", headers.getOrDefault(name, List.of()));
         if (given.isEmpty()) {
             throw new MethodException("missing header " + GoQuote.quote(name));
         }
-        if (!given.equals(wanted)) {
-            throw new MethodException("expected " + GoQuote.quote(wanted) + " but got " + GoQuote.quote(given));
+        if (!given.equals(expected)) {
+            throw new MethodException("expected " + GoQuote.quote(expected) + " but got " + GoQuote.quote(given));
         }
         if (!headers.containsKey("Authorization")) {
             throw new MethodException("missing Authorization header");

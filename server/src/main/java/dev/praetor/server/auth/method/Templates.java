@@ -14,5 +14,5 @@ public interface Templates {
      * @return Consul's error message, or {@code null} if the variable is valid
      */
     @Nullable
-    String fault(String template, @Nullable String variable);
+    String error(String template, @Nullable String variable);
 }

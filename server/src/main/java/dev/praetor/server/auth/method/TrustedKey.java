@@ -29,7 +29,7 @@ record TrustedKey(String id, PublicKey key) {
     static List<TrustedKey> ofSet(byte[] json) throws MethodException {
         Object keys = JsonObject.parse(json, "jose.JSONWebKeySet").get("keys");
         if (keys != null && !(keys instanceof List<?>)) {
-            throw JsonObject.unfit(keys, "struct field JSONWebKeySet.keys of type []jose.JSONWebKey");
+            throw JsonObject.wrongType(keys, "struct field JSONWebKeySet.keys of type []jose.JSONWebKey");
         }
         List<TrustedKey> trusted = new ArrayList<>();
         for (Object each : keys == null ? List.of() : (List<?>) keys) {

@@ -64,9 +64,9 @@ record Url(String scheme, String userInfo, String authority, String path, String
         int colon = schemeLength(whole);
         String scheme = whole.substring(0, Math.max(0, colon)).toLowerCase(Locale.ROOT);
         String rest = whole.substring(colon + 1);
-        int question = rest.indexOf('?');
-        String query = question < 0 ? "" : rest.substring(question);
-        rest = question < 0 ? rest : rest.substring(0, question);
+        int request = rest.indexOf('?');
+        String query = request < 0 ? "" : rest.substring(request);
+        rest = request < 0 ? rest : rest.substring(0, request);
         if (!rest.startsWith("//")) {
             if (scheme.isEmpty() && rest.split("/", 2)[0].contains(":")) {
                 throw parseError(text, "first path segment in URL cannot contain colon");

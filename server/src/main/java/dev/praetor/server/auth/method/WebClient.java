@@ -12,7 +12,7 @@ import dev.praetor.base.socket.Lookup;
 import dev.praetor.base.time.Timers;
 import dev.praetor.base.tls.ServerName;
 import dev.praetor.base.tls.ServerTrust;
-import dev.praetor.base.tls.SystemAuthorities;
+import dev.praetor.base.tls.SystemCas;
 import dev.praetor.base.tls.TlsContexts;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.base.tls.TlsFailure;
@@ -40,7 +40,7 @@ final class WebClient {
 
     private final Timers timers;
     private final ProxySettings proxies;
-    private final SystemAuthorities system;
+    private final SystemCas system;
     private final @Nullable List<X509Certificate> trusted;
     private @Nullable SSLSocketFactory tls;
 
@@ -50,23 +50,23 @@ final class WebClient {
     WebClient(MethodTools tools, @Nullable List<X509Certificate> trusted) {
         this.timers = tools.timers();
         this.proxies = tools.proxies();
-        this.system = tools.authorities();
+        this.system = tools.cas();
         this.trusted = trusted;
     }
 
     /**
      * @throws IOException if there is no response; the message includes the method, URL and cause
      */
-    WebResponse ask(WebRequest question) throws IOException {
+    WebResponse call(WebRequest request) throws IOException {
         try (Deadline deadline = new Deadline(timers, TIME)) {
-            return ask(question, deadline);
+            return call(request, deadline);
         } catch (IOException cause) {
-            throw new IOException(question + ": " + cause.getMessage(), cause);
+            throw new IOException(request + ": " + cause.getMessage(), cause);
         }
     }
 
-    private WebResponse ask(WebRequest question, Deadline deadline) throws IOException {
-        Url url = question.url();
+    private WebResponse call(WebRequest request, Deadline deadline) throws IOException {
+        Url url = request.url();
         if (!url.isSecure() && !url.scheme().equals("http")) {
             throw new IOException("unsupported protocol scheme " + GoQuote.quote(url.scheme()));
         }
@@ -75,7 +75,7 @@ final class WebClient {
         }
         try {
             ProxyAddress proxy = proxies.proxyFor(url.isSecure(), url.host(), url.port());
-            byte[] bytes = encoded(question, proxy);
+            byte[] bytes = encoded(request, proxy);
             Socket socket = proxy == null ? connect(url.host(), url.port(), deadline) : connect(proxy, url, deadline);
             if (url.isSecure()) {
                 socket = secure(socket, url.host(), deadline);
@@ -91,13 +91,13 @@ final class WebClient {
     }
 
     /** Uses the absolute URL when the request goes through a proxy without a tunnel. */
-    private static byte[] encoded(WebRequest question, @Nullable ProxyAddress proxy) throws IOException {
-        Url url = question.url();
+    private static byte[] encoded(WebRequest request, @Nullable ProxyAddress proxy) throws IOException {
+        Url url = request.url();
         if (proxy == null || Tunnel.isNeeded(proxy, url.isSecure())) {
-            return question.encoded(url.resource(), Map.of());
+            return request.encoded(url.resource(), Map.of());
         }
         String authorization = proxy.authorization();
-        return question.encoded(
+        return request.encoded(
                 "http://" + url.authority() + url.resource(),
                 authorization.isEmpty() ? Map.of() : Map.of("Proxy-Authorization", authorization));
     }
@@ -137,7 +137,7 @@ final class WebClient {
     private SSLSocket secure(Socket socket, String host, Deadline deadline) throws IOException {
         SSLSocket secured = (SSLSocket) deadline.guardWrapper(tls().createSocket(socket, host, socket.getPort(), true));
         SSLParameters parameters = secured.getSSLParameters();
-        ServerName.ask(parameters, host, true);
+        ServerName.call(parameters, host, true);
         secured.setSSLParameters(parameters);
         secured.startHandshake();
         return secured;

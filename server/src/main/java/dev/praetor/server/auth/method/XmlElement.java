@@ -39,7 +39,7 @@ record XmlElement(Element element) {
         } catch (SAXException | IOException malformed) {
             throw new MethodException("XML syntax error: " + malformed.getMessage());
         } catch (ParserConfigurationException missing) {
-            throw new IllegalStateException("the parser of the JDK has these features", missing);
+            throw new IllegalStateException("the JDK's XML parser supports these features", missing);
         }
     }
 

@@ -17,7 +17,7 @@ final class AclCache<T> {
     /** The size of an entry without its key and value, in bytes. */
     private static final int ENTRY = 192;
 
-    private final Map<String, Told<T>> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<String, Entry<T>> entries = new LinkedHashMap<>(16, 0.75f, true);
     private final ToLongFunction<T> sizeOf;
     private final long maxBytes;
     private long bytes;
@@ -26,10 +26,10 @@ final class AclCache<T> {
      * A cached response.
      *
      * @param value {@code null} if the server had nothing under the ID
-     * @param toldNanos when it arrived, in the agent's monotonic time
+     * @param receivedNanos when it arrived, in the agent's monotonic time
      * @param size of the whole entry, in bytes
      */
-    record Told<T>(@Nullable T value, long toldNanos, long size) {}
+    record Entry<T>(@Nullable T value, long receivedNanos, long size) {}
 
     /** A cache that uses at most a sixteenth of the heap. */
     AclCache(ToLongFunction<T> sizeOf) {
@@ -41,22 +41,22 @@ final class AclCache<T> {
         this.maxBytes = maxBytes;
     }
 
-    synchronized @Nullable Told<T> get(String key) {
+    synchronized @Nullable Entry<T> get(String key) {
         return entries.get(key);
     }
 
     synchronized void put(String key, @Nullable T value, long nowNanos) {
         long size = ENTRY + 2L * key.length() + (value == null ? 0 : sizeOf.applyAsLong(value));
-        Told<T> replaced = entries.put(key, new Told<>(value, nowNanos, size));
+        Entry<T> replaced = entries.put(key, new Entry<>(value, nowNanos, size));
         bytes += size - (replaced == null ? 0 : replaced.size());
         // The new entry always stays: callers read it back.
         while (entries.size() > MAX_ENTRIES || (bytes > maxBytes && entries.size() > 1)) {
-            forget(entries.keySet().iterator().next());
+            remove(entries.keySet().iterator().next());
         }
     }
 
-    synchronized void forget(String key) {
-        Told<T> removed = entries.remove(key);
+    synchronized void remove(String key) {
+        Entry<T> removed = entries.remove(key);
         if (removed != null) {
             bytes -= removed.size();
         }

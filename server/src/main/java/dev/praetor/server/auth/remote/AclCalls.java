@@ -11,13 +11,13 @@ import dev.praetor.model.acl.ACLTokenGetRequest;
 import dev.praetor.model.acl.ACLTokenResponse;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.TokenResolver;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * {@link AclUnavailableException} if no server responds.
  *
  * @param datacenter the caller's datacenter
- * @param asked the datacenter to query: the local one for client agents, the primary for servers
+ * @param targetDatacenter the datacenter to query: the local one for client agents, the primary for servers
  * @param executor handles responses, keeping that work off the network threads
  */
-public record AclCalls(Router router, String datacenter, String asked, Executor executor) {
+public record AclCalls(Router router, String datacenter, String targetDatacenter, Executor executor) {
 
     /** The substring that identifies a permission error. */
     public static final String DENIED = "Permission denied";
@@ -40,30 +40,31 @@ public record AclCalls(Router router, String datacenter, String asked, Executor 
 
     Reply<ACLToken> token(String secret) {
         ACLTokenGetRequest request =
-                new ACLTokenGetRequest(secret, ACLTokenGetRequest.SECRET, false, asked, options(secret));
-        return call(AclMethods.TOKEN_READ, request, secret).map(answer -> valid(answer, secret));
+                new ACLTokenGetRequest(secret, ACLTokenGetRequest.SECRET, false, targetDatacenter, options(secret));
+        return call(AclMethods.TOKEN_READ, request, secret).map(response -> requireValid(response, secret));
     }
 
-    private ACLToken valid(ACLTokenResponse answer, String secret) {
-        ACLToken token = answer.token();
+    private ACLToken requireValid(ACLTokenResponse response, String secret) {
+        ACLToken token = response.token();
         if (token == null) {
             throw TokenResolver.unknown(secret);
         }
-        if (token.local() && !answer.sourceDatacenter().equals(datacenter)) {
+        if (token.local() && !response.sourceDatacenter().equals(datacenter)) {
             throw new AclUnavailableException(
-                    DENIED + ": This is a local token in datacenter \"" + answer.sourceDatacenter() + "\"");
+                    DENIED + ": This is a local token in datacenter \"" + response.sourceDatacenter() + "\"");
         }
         return token;
     }
 
     Reply<List<ACLPolicy>> policies(ACLToken token, List<String> ids) {
-        ACLPolicyBatchGetRequest request = new ACLPolicyBatchGetRequest(ids, asked, options(token.secretId()));
-        return call(AclMethods.POLICY_RESOLVE, request, token.secretId()).map(answer -> orNone(answer.policies()));
+        ACLPolicyBatchGetRequest request =
+                new ACLPolicyBatchGetRequest(ids, targetDatacenter, options(token.secretId()));
+        return call(AclMethods.POLICY_RESOLVE, request, token.secretId()).map(response -> orNone(response.policies()));
     }
 
     Reply<List<ACLRole>> roles(ACLToken token, List<String> ids) {
-        ACLRoleBatchGetRequest request = new ACLRoleBatchGetRequest(ids, asked, options(token.secretId()));
-        return call(AclMethods.ROLE_RESOLVE, request, token.secretId()).map(answer -> orNone(answer.roles()));
+        ACLRoleBatchGetRequest request = new ACLRoleBatchGetRequest(ids, targetDatacenter, options(token.secretId()));
+        return call(AclMethods.ROLE_RESOLVE, request, token.secretId()).map(response -> orNone(response.roles()));
     }
 
     private static <T> List<T> orNone(@Nullable List<T> list) {
@@ -80,10 +81,10 @@ public record AclCalls(Router router, String datacenter, String asked, Executor 
                 .whenDone(outcome -> executor.execute(() -> handedOver.complete(outcome)));
         return handedOver
                 .map(RpcResponse::value)
-                .otherwise(cause -> Reply.failed(meaning(String.valueOf(cause.getMessage()), secret)));
+                .otherwise(cause -> Reply.failed(toException(String.valueOf(cause.getMessage()), secret)));
     }
 
-    private static RuntimeException meaning(String error, String secret) {
+    private static RuntimeException toException(String error, String secret) {
         if (error.contains(NOT_FOUND)) {
             return TokenResolver.unknown(secret);
         }

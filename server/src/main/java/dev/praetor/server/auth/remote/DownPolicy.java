@@ -23,12 +23,12 @@ enum DownPolicy {
     }
 
     /** Whether expired entries are used when no server responds. */
-    boolean keepsOld() {
+    boolean usesExpiredEntries() {
         return this == EXTEND_CACHE || this == ASYNC_CACHE;
     }
 
     /** Whether expired entries are used while they are being refreshed. */
-    boolean answersFirst() {
+    boolean refreshesAsynchronously() {
         return this == ASYNC_CACHE;
     }
 

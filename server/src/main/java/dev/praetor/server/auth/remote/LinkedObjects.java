@@ -17,29 +17,29 @@ import org.jspecify.annotations.Nullable;
 /** Resolves a token's policies or roles from the cache, and fetches the rest in one request. Thread-safe. */
 final class LinkedObjects<T> {
 
-    private final AclCache<T> remembered;
+    private final AclCache<T> cache;
     private final Duration ttl;
     private final DownPolicy down;
     private final Clock clock;
     private final Function<T, String> id;
-    private final Question<T> question;
+    private final Fetcher<T> fetcher;
 
     /** Fetches a token's linked objects by ID. */
-    interface Question<T> {
-        Reply<List<T>> ask(ACLToken token, List<String> ids);
+    interface Fetcher<T> {
+        Reply<List<T>> fetch(ACLToken token, List<String> ids);
     }
 
     /**
      * @param ttl how long a response is cached
      */
     LinkedObjects(
-            Duration ttl, DownPolicy down, Clock clock, Codec<T> codec, Function<T, String> id, Question<T> question) {
-        this.remembered = new AclCache<>(value -> MsgpackWriter.sizeOf(value, codec));
+            Duration ttl, DownPolicy down, Clock clock, Codec<T> codec, Function<T, String> id, Fetcher<T> fetcher) {
+        this.cache = new AclCache<>(value -> MsgpackWriter.sizeOf(value, codec));
         this.ttl = ttl;
         this.down = down;
         this.clock = clock;
         this.id = id;
-        this.question = question;
+        this.fetcher = fetcher;
     }
 
     /**
@@ -50,33 +50,34 @@ final class LinkedObjects<T> {
         long now = clock.nanoTime();
         Map<String, T> found = new HashMap<>();
         Map<String, @Nullable T> old = new HashMap<>();
-        List<String> asked = new ArrayList<>();
+        List<String> requested = new ArrayList<>();
         for (String each : ids) {
-            AclCache.Told<T> entry = remembered.get(each);
-            if (entry != null && now - entry.toldNanos() < ttl.toNanos()) {
+            AclCache.Entry<T> entry = cache.get(each);
+            if (entry != null && now - entry.receivedNanos() < ttl.toNanos()) {
                 add(found, each, entry.value());
                 continue;
             }
-            asked.add(each);
+            requested.add(each);
             if (entry != null) {
                 old.put(each, entry.value());
             }
         }
-        if (asked.isEmpty()) {
+        if (requested.isEmpty()) {
             return Reply.of(found);
         }
-        boolean suffices = old.size() == asked.size();
-        if (suffices && down.answersFirst()) {
+        boolean suffices = old.size() == requested.size();
+        if (suffices && down.refreshesAsynchronously()) {
             // Mark the entries as fresh so that concurrent callers do not fetch them too.
-            remember(old);
-            ask(token, asked, old).whenDone(outcome -> {});
+            store(old);
+            fetch(token, requested, old).whenDone(outcome -> {});
             old.forEach((each, value) -> add(found, each, value));
             return Reply.of(found);
         }
-        return ask(token, asked, suffices && down.keepsOld() ? old : null).map(told -> {
-            told.forEach((each, value) -> add(found, each, value));
-            return found;
-        });
+        return fetch(token, requested, suffices && down.usesExpiredEntries() ? old : null)
+                .map(notified -> {
+                    notified.forEach((each, value) -> add(found, each, value));
+                    return found;
+                });
     }
 
     private static <T> void add(Map<String, T> found, String id, @Nullable T value) {
@@ -90,25 +91,25 @@ final class LinkedObjects<T> {
      *
      * @param otherwise the fallback if no server responds; {@code null} for none
      */
-    private Reply<Map<String, @Nullable T>> ask(
+    private Reply<Map<String, @Nullable T>> fetch(
             ACLToken token, List<String> ids, @Nullable Map<String, @Nullable T> otherwise) {
-        Reply<Map<String, @Nullable T>> told = question.ask(token, ids).map(objects -> {
+        Reply<Map<String, @Nullable T>> notified = fetcher.fetch(token, ids).map(objects -> {
             Map<String, @Nullable T> all = new HashMap<>();
             ids.forEach(each -> all.put(each, null));
             objects.forEach(object -> all.put(id.apply(object), object));
             return all;
         });
-        return told.otherwise(cause -> cause instanceof AclUnavailableException && otherwise != null
+        return notified.otherwise(cause -> cause instanceof AclUnavailableException && otherwise != null
                         ? Reply.of(otherwise)
                         : Reply.failed(cause))
                 .map(all -> {
-                    remember(all);
+                    store(all);
                     return all;
                 });
     }
 
-    private void remember(Map<String, @Nullable T> objects) {
+    private void store(Map<String, @Nullable T> objects) {
         long now = clock.nanoTime();
-        objects.forEach((each, value) -> remembered.put(each, value, now));
+        objects.forEach((each, value) -> cache.put(each, value, now));
     }
 }

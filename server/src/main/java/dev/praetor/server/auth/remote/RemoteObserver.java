@@ -10,8 +10,8 @@ public interface RemoteObserver {
     default void resolved(long startNanos) {}
 
     /** A token was found in the cache. */
-    default void remembered() {}
+    default void cacheHit() {}
 
     /** A token must be fetched from a server. */
-    default void asked() {}
+    default void cacheMiss() {}
 }

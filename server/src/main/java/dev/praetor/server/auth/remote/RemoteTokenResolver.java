@@ -10,11 +10,11 @@ import dev.praetor.model.acl.ACLRoleCodec;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenCodec;
 import dev.praetor.model.wire.MsgpackWriter;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.AclLookup;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.PermissionsFactory;
 import dev.praetor.server.auth.TokenResolver;
-import dev.praetor.server.route.RpcException;
 import dev.praetor.state.acl.Builtin;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,9 +53,9 @@ public final class RemoteTokenResolver {
 
     private final Duration tokenTtl;
     private final DownPolicy down;
-    private final Permissions whenDown;
+    private final Permissions downPermissions;
     private final AclCalls calls;
-    private final Supplier<AclLookup> copies;
+    private final Supplier<AclLookup> replicas;
     private final RemoteObserver observer;
     private final Clock clock;
     private final PermissionsFactory granted;
@@ -65,23 +65,27 @@ public final class RemoteTokenResolver {
     private final LinkedObjects<ACLPolicy> policies;
     private final SingleFlight<Permissions> inFlight = new SingleFlight<>();
 
-    private volatile boolean answered;
+    private volatile boolean responded;
 
     /** The monotonic time at which a server reported that ACLs are disabled; {@code null} if none has. */
     private volatile @Nullable Long disabledNanos;
 
     /**
      * @param calls the RPCs, which fail fast if no server is available
-     * @param copies the locally replicated policies and roles, which need not be fetched; {@link AclLookup#NOTHING} if
+     * @param replicas the locally replicated policies and roles, which need not be fetched; {@link AclLookup#NOTHING} if
      *     there are none
      */
     public RemoteTokenResolver(
-            RemoteSettings settings, AclCalls calls, Supplier<AclLookup> copies, RemoteObserver observer, Clock clock) {
+            RemoteSettings settings,
+            AclCalls calls,
+            Supplier<AclLookup> replicas,
+            RemoteObserver observer,
+            Clock clock) {
         this.tokenTtl = settings.times().token();
         this.down = DownPolicy.of(settings.downPolicy());
-        this.whenDown = new Permissions(down.authorizer(settings.allowByDefault()), UNREACHABLE);
+        this.downPermissions = new Permissions(down.authorizer(settings.allowByDefault()), UNREACHABLE);
         this.calls = calls;
-        this.copies = copies;
+        this.replicas = replicas;
         this.observer = observer;
         this.clock = clock;
         this.granted = new PermissionsFactory(calls.datacenter(), settings.allowByDefault());
@@ -107,9 +111,9 @@ public final class RemoteTokenResolver {
         }
         String secret = token.isEmpty() ? Builtin.ANONYMOUS_SECRET : token;
         long start = System.nanoTime();
-        return inFlight.ask(secret, () -> resolve(secret, ATTEMPTS)).map(rights -> {
+        return inFlight.call(secret, () -> resolve(secret, ATTEMPTS)).map(permissions -> {
             observer.resolved(start);
-            return rights;
+            return permissions;
         });
     }
 
@@ -122,56 +126,56 @@ public final class RemoteTokenResolver {
      * Whether permissions come from {@code acl.down_policy} because no server responded, and so say nothing about the
      * token.
      */
-    public static boolean isFallback(Permissions rights) {
-        return rights.accessorId().equals(UNREACHABLE);
+    public static boolean isFallback(Permissions permissions) {
+        return permissions.accessorId().equals(UNREACHABLE);
     }
 
     /** Whether any server has responded to a token lookup. */
-    boolean hasAnswer() {
-        return answered;
+    boolean hasResponse() {
+        return responded;
     }
 
     private Reply<Permissions> resolve(String secret, int attempts) {
-        return token(secret).then(this::rights).otherwise(cause -> switch (cause) {
-            case AclUnavailableException silence -> Reply.of(unanswered(String.valueOf(silence.getMessage())));
-            case RpcException refusal -> {
-                tokens.forget(secret);
-                yield isOutdated(refusal) && attempts > 1 ? resolve(secret, attempts - 1) : Reply.failed(refusal);
+        return token(secret).then(this::permissions).otherwise(cause -> switch (cause) {
+            case AclUnavailableException silence -> Reply.of(applyDownPolicy(String.valueOf(silence.getMessage())));
+            case RpcException rejection -> {
+                tokens.remove(secret);
+                yield isOutdated(rejection) && attempts > 1 ? resolve(secret, attempts - 1) : Reply.failed(rejection);
             }
             default -> Reply.failed(cause);
         });
     }
 
     /** Whether a server denied access to a policy or role that the token linked to a moment ago. */
-    private static boolean isOutdated(RpcException refusal) {
-        return AclCalls.DENIED.equals(refusal.getMessage());
+    private static boolean isOutdated(RpcException rejection) {
+        return AclCalls.DENIED.equals(rejection.getMessage());
     }
 
-    private Permissions unanswered(String error) {
+    private Permissions applyDownPolicy(String error) {
         log.atError()
                 .addKeyValue("error", "Error communicating with the ACL Datacenter: " + error)
                 .log("Error resolving token");
         if (error.contains(DISABLED)) {
             disabledNanos = clock.nanoTime();
         }
-        return whenDown;
+        return downPermissions;
     }
 
     private Reply<ACLToken> token(String secret) {
-        AclCache.Told<ACLToken> known = tokens.get(secret);
+        AclCache.Entry<ACLToken> known = tokens.get(secret);
         ACLToken old = known == null ? null : known.value();
-        if (known != null && old != null && clock.nanoTime() - known.toldNanos() <= tokenTtl.toNanos()) {
-            observer.remembered();
+        if (known != null && old != null && clock.nanoTime() - known.receivedNanos() <= tokenTtl.toNanos()) {
+            observer.cacheHit();
             return Reply.of(old);
         }
-        observer.asked();
-        if (old != null && down.answersFirst()) {
+        observer.cacheMiss();
+        if (old != null && down.refreshesAsynchronously()) {
             // Mark the entry as fresh so that concurrent callers do not fetch it too.
             tokens.put(secret, old, clock.nanoTime());
-            ask(secret, old).whenDone(outcome -> {});
+            fetchToken(secret, old).whenDone(outcome -> {});
             return Reply.of(old);
         }
-        return ask(secret, down.keepsOld() ? old : null);
+        return fetchToken(secret, down.usesExpiredEntries() ? old : null);
     }
 
     /**
@@ -179,37 +183,37 @@ public final class RemoteTokenResolver {
      *
      * @param otherwise the fallback if no server responds; {@code null} for none
      */
-    private Reply<ACLToken> ask(String secret, @Nullable ACLToken otherwise) {
-        Reply<ACLToken> told = calls.token(secret).otherwise(cause -> {
+    private Reply<ACLToken> fetchToken(String secret, @Nullable ACLToken otherwise) {
+        Reply<ACLToken> notified = calls.token(secret).otherwise(cause -> {
             if (cause instanceof AclUnavailableException && otherwise != null) {
                 return Reply.of(otherwise);
             }
-            answered |= !(cause instanceof AclUnavailableException);
-            tokens.forget(secret);
+            responded |= !(cause instanceof AclUnavailableException);
+            tokens.remove(secret);
             return Reply.failed(cause);
         });
-        return told.map(token -> {
-            answered = true;
+        return notified.map(token -> {
+            responded = true;
             tokens.put(secret, token, clock.nanoTime());
             return token;
         });
     }
 
     @SuppressWarnings("ReferenceEquality") // NOTHING is a singleton
-    private Reply<Permissions> rights(ACLToken token) {
+    private Reply<Permissions> permissions(ACLToken token) {
         if (PermissionsFactory.isExpired(token, Instant.ofEpochMilli(clock.wallMillis()))) {
             return Reply.failed(TokenResolver.unknown(token.secretId()));
         }
-        AclLookup here = copies.get();
+        AclLookup here = replicas.get();
         if (here.hasAll(token)) {
             return Reply.of(granted.of(here, token));
         }
-        Reply<Permissions> told = roles.find(token, ids(token.roles()))
+        Reply<Permissions> notified = roles.find(token, ids(token.roles()))
                 .then(found -> policies.find(token, policyIds(token, found.values()))
-                        .map(all -> granted.of(new Found(all, found), token)));
+                        .map(all -> granted.of(new ResolvedLinks(all, found), token)));
         return here == AclLookup.NOTHING
-                ? told
-                : told.otherwise(cause -> cause instanceof AclUnavailableException
+                ? notified
+                : notified.otherwise(cause -> cause instanceof AclUnavailableException
                         ? Reply.of(granted.of(here, token)) // Objects missing locally may have been deleted.
                         : Reply.failed(cause));
     }
@@ -225,7 +229,7 @@ public final class RemoteTokenResolver {
     }
 
     /** The objects resolved for one token. */
-    private record Found(Map<String, ACLPolicy> policies, Map<String, ACLRole> roles) implements AclLookup {
+    private record ResolvedLinks(Map<String, ACLPolicy> policies, Map<String, ACLRole> roles) implements AclLookup {
 
         @Override
         public @Nullable ACLPolicy policy(String id) {

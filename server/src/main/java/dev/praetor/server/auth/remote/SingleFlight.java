@@ -21,9 +21,9 @@ final class SingleFlight<T> {
      * Starts a call, or joins the one in flight.
      *
      * @param key identifies equivalent calls
-     * @param question starts the call; not invoked if one is in flight
+     * @param request starts the call; not invoked if one is in flight
      */
-    Reply<T> ask(String key, Supplier<Reply<T>> question) {
+    Reply<T> call(String key, Supplier<Reply<T>> request) {
         PendingReply<T> mine = new PendingReply<>();
         synchronized (this) {
             List<PendingReply<T>> others = waiting.get(key);
@@ -33,13 +33,13 @@ final class SingleFlight<T> {
             }
             waiting.put(key, new ArrayList<>(List.of(mine)));
         }
-        asked(question).whenDone(outcome -> completeAll(key, outcome));
+        start(request).whenDone(outcome -> completeAll(key, outcome));
         return mine;
     }
 
-    private static <T> Reply<T> asked(Supplier<Reply<T>> question) {
+    private static <T> Reply<T> start(Supplier<Reply<T>> request) {
         try {
-            return question.get();
+            return request.get();
         } catch (RuntimeException cause) {
             return Reply.failed(cause);
         }

@@ -7,12 +7,12 @@ import dev.praetor.model.acl.ACLAuthMethodResponse;
 import dev.praetor.model.acl.ACLBindingRule;
 import dev.praetor.model.acl.ACLBindingRuleListResponse;
 import dev.praetor.model.acl.ACLBindingRuleResponse;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.replication.AclReplicationTracker;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
@@ -66,7 +66,7 @@ final class AclEndpoints {
     /** Responses do not share their encoding, because a token's visible fields depend on the caller. */
     private static <Q, R> ServiceMethod<Q, R> unshared(ServiceMethod<Q, R> service) {
         return (request, permissions) ->
-                service.call(request, permissions).map(response -> Answers.own(response.value()));
+                service.call(request, permissions).map(response -> Responses.unshared(response.value()));
     }
 
     private void addTokens(TokenWriter tokens) {
@@ -100,30 +100,30 @@ final class AclEndpoints {
     }
 
     private void addSelfQueries() {
-        OwnPermissions own = new OwnPermissions(tools, watches.metaSource());
+        CallerPermissions own = new CallerPermissions(tools, watches.metaSource());
         add(AclMethods.POLICY_RESOLVE, (request, _) -> own.policies(request));
         add(AclMethods.ROLE_RESOLVE, (request, _) -> own.roles(request));
-        add(AclMethods.AUTHORIZE, OwnPermissions::authorize);
-        add(AclMethods.REPLICATION_STATUS, (_, _) -> Reply.of(Answers.own(status.now())));
+        add(AclMethods.AUTHORIZE, CallerPermissions::authorize);
+        add(AclMethods.REPLICATION_STATUS, (_, _) -> Reply.of(Responses.unshared(status.status())));
     }
 
     private void addBindingRules(BindingRuleWriter writer) {
-        addForLogins(AclMethods.BINDING_RULE_READ, (request, rights) -> {
+        addForLogins(AclMethods.BINDING_RULE_READ, (request, permissions) -> {
             AclIds.require(request.bindingRuleId(), "binding rule");
             return watches.read(
                     Read.row(
                                     new GetAclRow<>(AclTables.BINDING_RULES, null, request.bindingRuleId()),
                                     ACLBindingRuleResponse::new)
-                            .allowedBy(rights),
+                            .allowedBy(permissions),
                     request.options());
         });
-        addForLogins(AclMethods.BINDING_RULE_LIST, (request, rights) -> {
+        addForLogins(AclMethods.BINDING_RULE_LIST, (request, permissions) -> {
             return watches.read(
                     Read.listing(
                                     new ListAclRows<>(AclTables.BINDING_RULES),
                                     new OfMethod(request.authMethod()),
                                     ACLBindingRuleListResponse::new)
-                            .allowedBy(rights),
+                            .allowedBy(permissions),
                     request.options());
         });
         addForLogins(AclMethods.BINDING_RULE_SET, writer::set);
@@ -131,15 +131,15 @@ final class AclEndpoints {
     }
 
     private void addAuthMethods(AuthMethodWriter writer) {
-        addForLogins(AclMethods.AUTH_METHOD_READ, (request, rights) -> {
+        addForLogins(AclMethods.AUTH_METHOD_READ, (request, permissions) -> {
             return watches.read(
                     Read.row(
                                     new GetAclRow<>(AclTables.AUTH_METHODS, null, request.authMethodName()),
                                     ACLAuthMethodResponse::new)
-                            .allowedBy(rights),
+                            .allowedBy(permissions),
                     request.options());
         });
-        addForLogins(AclMethods.AUTH_METHOD_LIST, (request, rights) -> {
+        addForLogins(AclMethods.AUTH_METHOD_LIST, (request, permissions) -> {
             return watches.read(
                     Read.listing(
                                     new ListAclRows<>(AclTables.AUTH_METHODS),
@@ -155,7 +155,7 @@ final class AclEndpoints {
                                                             method.raftIndex()))
                                                     .toList(),
                                             meta))
-                            .allowedBy(rights),
+                            .allowedBy(permissions),
                     request.options());
         });
         addForLogins(AclMethods.AUTH_METHOD_SET, writer::set);

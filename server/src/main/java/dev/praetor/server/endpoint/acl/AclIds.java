@@ -1,7 +1,7 @@
 package dev.praetor.server.endpoint.acl;
 
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.endpoint.Uuids;
-import dev.praetor.server.route.RpcException;
 
 /** Validates the IDs of ACL objects. */
 final class AclIds {
@@ -21,9 +21,9 @@ final class AclIds {
             throw new RpcException(
                     "failed acl " + kind + " lookup: index error: UUID must be " + LENGTH + " characters");
         }
-        String fault = Uuids.fault(id);
-        if (fault != null) {
-            throw new RpcException("failed acl " + kind + " lookup: index error: Invalid UUID: " + fault);
+        String error = Uuids.validationError(id);
+        if (error != null) {
+            throw new RpcException("failed acl " + kind + " lookup: index error: Invalid UUID: " + error);
         }
     }
 }

@@ -3,18 +3,16 @@ package dev.praetor.server.endpoint.acl;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
-import dev.praetor.server.ServerSettings;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.AllMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.auth.method.MethodTools;
-import dev.praetor.server.leader.AclInitializer;
-import dev.praetor.server.leader.TokenReaper;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.AllMethods;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.server.settings.ServerSettings;
 
 /** ACLs: their methods, the built-in policies and tokens, and the reaping of expired tokens. */
 public final class AclModule implements ServerModule {

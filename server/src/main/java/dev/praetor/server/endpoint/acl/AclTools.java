@@ -3,15 +3,15 @@ package dev.praetor.server.endpoint.acl;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.acl.ACLToken;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.auth.TokenResolver;
-import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.replication.Primary;
-import dev.praetor.server.replication.PrimarySettings;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
@@ -46,12 +46,12 @@ public record AclTools(
      * unknown locally.
      */
     boolean isWrittenInPrimary(@Nullable ACLToken token) {
-        return !primary.isHere() && (token == null || !token.local());
+        return !primary.isPrimary() && (token == null || !token.local());
     }
 
     /** Forwards a request that is addressed to the primary datacenter. */
     <Q, R> Reply<RpcResponse<R>> atPrimary(Method<Q, R> method, Q request) {
-        return primaryServers.call(method, request).map(Answers::own);
+        return primaryServers.call(method, request).map(Responses::unshared);
     }
 
     /**
@@ -59,9 +59,9 @@ public record AclTools(
      *
      * @throws RpcException with the given message if it does not
      */
-    void requireTokens(String refusal) {
+    void requireTokens(String rejection) {
         if (!primary.hasTokens()) {
-            throw new RpcException(refusal);
+            throw new RpcException(rejection);
         }
     }
 
@@ -105,7 +105,7 @@ public record AclTools(
      * @param id the row's ID
      */
     <R> Reply<RpcResponse<R>> write(CommandType type, Record command, String what, Table<R> table, String id) {
-        return propose(type, command, what).map(_ -> Answers.own(written(table, id)));
+        return propose(type, command, what).map(_ -> Responses.unshared(written(table, id)));
     }
 
     Reply<?> propose(CommandType type, Record command, String what) {

@@ -8,13 +8,13 @@ import dev.praetor.model.acl.ACLAuthMethodBatchDeleteRequest;
 import dev.praetor.model.acl.ACLAuthMethodBatchSetRequest;
 import dev.praetor.model.acl.ACLAuthMethodDeleteRequest;
 import dev.praetor.model.acl.ACLAuthMethodSetRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.method.MethodException;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.acl.AclTables;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -34,10 +34,10 @@ final class AuthMethodWriter {
         this.validators = validators;
     }
 
-    Reply<RpcResponse<ACLAuthMethod>> set(ACLAuthMethodSetRequest request, Permissions rights) {
+    Reply<RpcResponse<ACLAuthMethod>> set(ACLAuthMethodSetRequest request, Permissions permissions) {
         ACLAuthMethod method = request.authMethod();
         requireValid(method);
-        return validators.work(() -> check(method)).then(checked -> write(checked));
+        return validators.runBlocking(() -> check(method)).then(checked -> write(checked));
     }
 
     private void requireValid(ACLAuthMethod method) {
@@ -58,12 +58,12 @@ final class AuthMethodWriter {
         if (!LOCALITIES.contains(method.tokenLocality())) {
             throw new RpcException("Invalid Auth Method: TokenLocality should be one of 'local' or 'global'");
         }
-        if (method.tokenLocality().equals("global") && !tools.primary().isHere()) {
+        if (method.tokenLocality().equals("global") && !tools.primary().isPrimary()) {
             throw new RpcException(
                     "Invalid Auth Method: TokenLocality 'global' can only be used in the primary datacenter");
         }
         Duration life = method.maxTokenTtl();
-        Duration shortest = tools.settings().shortestLife();
+        Duration shortest = tools.settings().minTokenTtl();
         if (!life.isZero() && life.compareTo(shortest) < 0) {
             throw new RpcException(
                     "MaxTokenTTL " + GoDuration.format(life) + " cannot be less than " + GoDuration.format(shortest));
@@ -72,7 +72,7 @@ final class AuthMethodWriter {
 
     private ACLAuthMethod check(ACLAuthMethod method) throws MethodException {
         try {
-            validators.make(method);
+            validators.create(method);
             return method;
         } catch (MethodException wrong) {
             throw new MethodException("Invalid Auth Method: " + wrong.text());
@@ -89,12 +89,12 @@ final class AuthMethodWriter {
     }
 
     /** Also deletes the auth method's tokens and binding rules. */
-    Reply<RpcResponse<Boolean>> delete(ACLAuthMethodDeleteRequest request, Permissions rights) {
+    Reply<RpcResponse<Boolean>> delete(ACLAuthMethodDeleteRequest request, Permissions permissions) {
         tools.existing(AclTables.AUTH_METHODS, request.authMethodName(), "auth method");
         return tools.propose(
                         MessageType.ACL_AUTH_METHOD_DELETE,
                         new ACLAuthMethodBatchDeleteRequest(List.of(request.authMethodName())),
                         "auth method delete")
-                .map(_ -> Answers.own(true));
+                .map(_ -> Responses.unshared(true));
     }
 }

@@ -8,14 +8,14 @@ import dev.praetor.model.acl.ACLBindingRuleBatchSetRequest;
 import dev.praetor.model.acl.ACLBindingRuleBuilder;
 import dev.praetor.model.acl.ACLBindingRuleDeleteRequest;
 import dev.praetor.model.acl.ACLBindingRuleSetRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.method.BindingRule;
 import dev.praetor.server.auth.method.Bindings;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.acl.AclTables;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.util.List;
 
 /** Creates, updates and deletes binding rules (http-api.md rows 18, 20 and 21). Thread-safe. */
@@ -29,7 +29,7 @@ final class BindingRuleWriter {
         this.validators = validators;
     }
 
-    Reply<RpcResponse<ACLBindingRule>> set(ACLBindingRuleSetRequest request, Permissions rights) {
+    Reply<RpcResponse<ACLBindingRule>> set(ACLBindingRuleSetRequest request, Permissions permissions) {
         ACLBindingRule rule = request.bindingRule();
         if (rule.id().isEmpty()) {
             rule = ACLBindingRuleBuilder.from(rule).id(tools.newId()).build();
@@ -45,7 +45,7 @@ final class BindingRuleWriter {
         }
         ACLBindingRule written = rule;
         return validators
-                .work(() -> {
+                .runBlocking(() -> {
                     Bindings.check(content(written), validators.of(method).blank(), PolicyTemplates.INSTANCE);
                     return written;
                 })
@@ -80,13 +80,13 @@ final class BindingRuleWriter {
                 rule.id());
     }
 
-    Reply<RpcResponse<Boolean>> delete(ACLBindingRuleDeleteRequest request, Permissions rights) {
+    Reply<RpcResponse<Boolean>> delete(ACLBindingRuleDeleteRequest request, Permissions permissions) {
         AclIds.require(request.bindingRuleId(), "binding rule");
         tools.existing(AclTables.BINDING_RULES, request.bindingRuleId(), "binding rule");
         return tools.propose(
                         MessageType.ACL_BINDING_RULE_DELETE,
                         new ACLBindingRuleBatchDeleteRequest(List.of(request.bindingRuleId())),
                         "binding rule delete")
-                .map(_ -> Answers.own(true));
+                .map(_ -> Responses.unshared(true));
     }
 }

@@ -8,16 +8,16 @@ import dev.praetor.model.acl.ACLPolicyBatchSetRequest;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBootstrapRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.BuiltinPolicies;
 import dev.praetor.server.auth.ContentHash;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.Uuids;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.ApplyBootstrap;
 import dev.praetor.state.acl.Builtin;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +39,7 @@ final class Bootstrap {
     }
 
     Reply<RpcResponse<ACLToken>> call(ACLInitialTokenBootstrapRequest request) {
-        if (!tools.primary().isHere()) {
+        if (!tools.primary().isPrimary()) {
             // Consul's message. The real reason is that only the primary datacenter can bootstrap.
             throw new RpcException("ACL support disabled");
         }
@@ -66,7 +66,7 @@ final class Bootstrap {
                         .propose(MessageType.ACL_BOOTSTRAP, new ACLTokenBootstrapRequest(token, done), ""))
                 .map(_ -> {
                     LOG.info("ACL bootstrap completed");
-                    return Answers.own(tools.written(AclTables.TOKENS, token.accessorId()));
+                    return Responses.unshared(tools.written(AclTables.TOKENS, token.accessorId()));
                 });
     }
 
@@ -78,17 +78,17 @@ final class Bootstrap {
                 : tools.proposals().propose(MessageType.ACL_POLICY_SET, new ACLPolicyBatchSetRequest(missing), "");
     }
 
-    private String secret(String wanted) {
-        if (wanted.isEmpty()) {
+    private String secret(String expected) {
+        if (expected.isEmpty()) {
             return tools.newId();
         }
-        String fault = Uuids.fault(wanted);
-        if (fault != null) {
-            throw new RpcException(fault);
+        String error = Uuids.validationError(expected);
+        if (error != null) {
+            throw new RpcException(error);
         }
-        if (tools.isTaken(wanted)) {
+        if (tools.isTaken(expected)) {
             throw new RpcException("Provided token cannot be used because a token with that secret already exists.");
         }
-        return wanted;
+        return expected;
     }
 }

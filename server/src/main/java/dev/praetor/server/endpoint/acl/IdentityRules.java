@@ -7,7 +7,7 @@ import dev.praetor.model.acl.ACLTemplatedPolicy;
 import dev.praetor.model.acl.ACLTemplatedPolicyVariables;
 import dev.praetor.model.acl.rule.PolicyTemplate;
 import dev.praetor.model.acl.rule.SyntheticPolicies;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,11 +35,11 @@ record IdentityRules(Owner owner, boolean local) {
                             : "templated policy with an invalid templated name: " + name + " for this role");
         }
 
-        private RpcException invalidTemplate(String name, String fault) {
+        private RpcException invalidTemplate(String name, String error) {
             return new RpcException(
                     this == TOKEN
-                            ? "validation error for templated policy " + GoQuote.quote(name) + ": " + fault
-                            : "encountered role with invalid templated policy: " + fault);
+                            ? "validation error for templated policy " + GoQuote.quote(name) + ": " + error
+                            : "encountered role with invalid templated policy: " + error);
         }
 
         @Override
@@ -120,9 +120,9 @@ record IdentityRules(Owner owner, boolean local) {
             throw owner.unknownTemplate(use.templateName());
         }
         ACLTemplatedPolicyVariables variables = use.templateVariables();
-        String fault = SyntheticPolicies.fault(template, variables == null ? null : variables.name());
-        if (fault != null) {
-            throw owner.invalidTemplate(use.templateName(), fault);
+        String error = SyntheticPolicies.error(template, variables == null ? null : variables.name());
+        if (error != null) {
+            throw owner.invalidTemplate(use.templateName(), error);
         }
         return new ACLTemplatedPolicy(template.id(), use.templateName(), variables, use.datacenters());
     }

@@ -3,7 +3,7 @@ package dev.praetor.server.endpoint.acl;
 import dev.praetor.model.acl.ACLLink;
 import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLRole;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.state.acl.AclTables;
 import java.util.LinkedHashMap;
 import java.util.List;

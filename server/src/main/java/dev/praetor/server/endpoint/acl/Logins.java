@@ -15,13 +15,13 @@ import dev.praetor.model.acl.ACLTemplatedPolicyVariables;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.wire.JsonWriter;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.method.BindingRule;
 import dev.praetor.server.auth.method.Bindings;
 import dev.praetor.server.auth.method.Grants;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.ApplyTokens;
 import dev.praetor.state.acl.ListAclRows;
@@ -74,7 +74,7 @@ final class Logins {
             throw new RpcException("ACL not found: auth method \"" + with.authMethod() + "\" not found");
         }
         return validators
-                .work(() -> Bindings.of(
+                .runBlocking(() -> Bindings.of(
                         rules(method.name()),
                         validators.of(method).login(with.bearerToken()),
                         PolicyTemplates.INSTANCE))
@@ -160,6 +160,6 @@ final class Logins {
             return tools.atPrimary(
                     AclMethods.LOGOUT, new ACLLogoutRequest(tools.primary().name(), request.writeRequest()));
         }
-        return tokens.remove(token).map(_ -> Answers.own(true));
+        return tokens.remove(token).map(_ -> Responses.unshared(true));
     }
 }

@@ -9,8 +9,8 @@ import dev.praetor.model.acl.ACLPolicyListRequest;
 import dev.praetor.model.acl.ACLPolicyListResponse;
 import dev.praetor.model.acl.ACLPolicyListStub;
 import dev.praetor.model.acl.ACLPolicyResponse;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.acl.AclTables;
@@ -21,7 +21,7 @@ import java.util.Set;
 /** Reads policies (http-api.md rows 5, 7 and 10). Thread-safe. */
 record PolicyReads(Watches watches) {
 
-    Reply<RpcResponse<ACLPolicyResponse>> one(ACLPolicyGetRequest request, Permissions rights) {
+    Reply<RpcResponse<ACLPolicyResponse>> one(ACLPolicyGetRequest request, Permissions permissions) {
         boolean byName = request.policyId().isEmpty();
         if (!byName) {
             AclIds.require(request.policyId(), "policy");
@@ -33,17 +33,17 @@ record PolicyReads(Watches watches) {
                                         byName ? AclTables.POLICIES_BY_NAME : null,
                                         byName ? request.policyName() : request.policyId()),
                                 ACLPolicyResponse::new)
-                        .allowedBy(rights),
+                        .allowedBy(permissions),
                 request.options());
     }
 
-    Reply<RpcResponse<ACLPolicyListResponse>> list(ACLPolicyListRequest request, Permissions rights) {
+    Reply<RpcResponse<ACLPolicyListResponse>> list(ACLPolicyListRequest request, Permissions permissions) {
         return watches.read(
                 Read.listing(
                                 new ListAclRows<>(AclTables.POLICIES, AclTables.POLICIES_BY_NAME),
                                 (policies, meta) -> new ACLPolicyListResponse(
                                         policies.stream().map(PolicyReads::stub).toList(), meta))
-                        .allowedBy(rights),
+                        .allowedBy(permissions),
                 request.options());
     }
 
@@ -58,17 +58,17 @@ record PolicyReads(Watches watches) {
     }
 
     /** Returns policies for replication to another datacenter. */
-    Reply<RpcResponse<ACLPolicyBatchResponse>> batch(ACLPolicyBatchGetRequest request, Permissions rights) {
-        Set<String> wanted = request.policyIds() == null ? Set.of() : Set.copyOf(request.policyIds());
+    Reply<RpcResponse<ACLPolicyBatchResponse>> batch(ACLPolicyBatchGetRequest request, Permissions permissions) {
+        Set<String> expected = request.policyIds() == null ? Set.of() : Set.copyOf(request.policyIds());
         return watches.read(
                 Read.listing(
                                 new ListAclRows<>(AclTables.POLICIES, AclTables.POLICIES_BY_NAME),
                                 (policies, meta) -> new ACLPolicyBatchResponse(
                                         policies.stream()
-                                                .filter(policy -> wanted.contains(policy.id()))
+                                                .filter(policy -> expected.contains(policy.id()))
                                                 .toList(),
                                         meta))
-                        .allowedBy(rights),
+                        .allowedBy(permissions),
                 request.options());
     }
 }

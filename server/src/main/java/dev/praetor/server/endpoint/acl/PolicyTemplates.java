@@ -15,8 +15,8 @@ enum PolicyTemplates implements Templates {
     }
 
     @Override
-    public @Nullable String fault(String template, @Nullable String variable) {
+    public @Nullable String error(String template, @Nullable String variable) {
         PolicyTemplate found = PolicyTemplate.of(template);
-        return found == null ? null : SyntheticPolicies.fault(found, variable);
+        return found == null ? null : SyntheticPolicies.error(found, variable);
     }
 }

@@ -11,15 +11,15 @@ import dev.praetor.model.acl.ACLPolicyDeleteRequest;
 import dev.praetor.model.acl.ACLPolicySetRequest;
 import dev.praetor.model.acl.rule.RuleSet;
 import dev.praetor.model.acl.rule.RulesException;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.ContentHash;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.Uuids;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.Builtin;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ final class PolicyWriter {
         this.tools = tools;
     }
 
-    Reply<RpcResponse<ACLPolicy>> set(ACLPolicySetRequest request, Permissions rights) {
+    Reply<RpcResponse<ACLPolicy>> set(ACLPolicySetRequest request, Permissions permissions) {
         ACLPolicy policy = request.policy();
         requireName(policy.name());
         ACLPolicy sameName = tools.find(AclTables.POLICIES, AclTables.POLICIES_BY_NAME, policy.name());
@@ -64,14 +64,14 @@ final class PolicyWriter {
                         "policy upsert",
                         AclTables.POLICIES,
                         written.id())
-                .map(answer -> {
+                .map(response -> {
                     for (String warning : warnings) {
                         LOG.atWarn()
                                 .addKeyValue("policy", written.name())
                                 .addKeyValue("warning", warning)
                                 .log("ACL policy has a rule without effect");
                     }
-                    return answer;
+                    return response;
                 });
     }
 
@@ -127,7 +127,7 @@ final class PolicyWriter {
     }
 
     /** Tokens and roles keep their now dangling links to the policy. */
-    Reply<RpcResponse<String>> delete(ACLPolicyDeleteRequest request, Permissions rights) {
+    Reply<RpcResponse<String>> delete(ACLPolicyDeleteRequest request, Permissions permissions) {
         AclIds.require(request.policyId(), "policy");
         ACLPolicy policy = tools.existing(AclTables.POLICIES, request.policyId(), "policy");
         if (Builtin.isPolicy(policy.id())) {
@@ -137,6 +137,6 @@ final class PolicyWriter {
                         MessageType.ACL_POLICY_DELETE,
                         new ACLPolicyBatchDeleteRequest(List.of(policy.id())),
                         "policy delete")
-                .map(_ -> Answers.own(policy.name()));
+                .map(_ -> Responses.unshared(policy.name()));
     }
 }

@@ -1,6 +1,6 @@
 package dev.praetor.server.endpoint.acl;
 
-import dev.praetor.base.text.SavedText;
+import dev.praetor.base.text.TextDecoder;
 import dev.praetor.base.text.TextException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ public record ResetFile(@Nullable Path directory) {
         }
         Path file = directory.resolve(NAME);
         try {
-            String content = new String(SavedText.read(file), StandardCharsets.UTF_8);
+            String content = new String(TextDecoder.read(file), StandardCharsets.UTF_8);
             return Long.parseUnsignedLong(content.strip().split("\\s", 2)[0]);
         } catch (NoSuchFileException absent) {
             return 0;

@@ -9,8 +9,8 @@ import dev.praetor.model.acl.ACLRoleGetRequest;
 import dev.praetor.model.acl.ACLRoleListRequest;
 import dev.praetor.model.acl.ACLRoleListResponse;
 import dev.praetor.model.acl.ACLRoleResponse;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads roles (http-api.md rows 11, 13 and 16). Thread-safe. */
 record RoleReads(Watches watches) {
 
-    Reply<RpcResponse<ACLRoleResponse>> one(ACLRoleGetRequest request, Permissions rights) {
+    Reply<RpcResponse<ACLRoleResponse>> one(ACLRoleGetRequest request, Permissions permissions) {
         boolean byName = request.roleId().isEmpty();
         if (!byName) {
             AclIds.require(request.roleId(), "role");
@@ -36,11 +36,11 @@ record RoleReads(Watches watches) {
                                         byName ? AclTables.ROLES_BY_NAME : null,
                                         byName ? request.roleName() : request.roleId()),
                                 ACLRoleResponse::new)
-                        .allowedBy(rights),
+                        .allowedBy(permissions),
                 request.options());
     }
 
-    Reply<RpcResponse<ACLRoleListResponse>> list(ACLRoleListRequest request, Permissions rights) {
+    Reply<RpcResponse<ACLRoleListResponse>> list(ACLRoleListRequest request, Permissions permissions) {
         if (!request.policy().isEmpty()) {
             AclIds.require(request.policy(), "role");
         }
@@ -49,22 +49,22 @@ record RoleReads(Watches watches) {
                                 new ListAclRows<>(AclTables.ROLES, AclTables.ROLES_BY_NAME),
                                 new WithPolicy(request.policy()),
                                 ACLRoleListResponse::new)
-                        .allowedBy(rights),
+                        .allowedBy(permissions),
                 request.options());
     }
 
     /** Returns roles for replication to another datacenter. */
-    Reply<RpcResponse<ACLRoleBatchResponse>> batch(ACLRoleBatchGetRequest request, Permissions rights) {
-        Set<String> wanted = request.roleIds() == null ? Set.of() : Set.copyOf(request.roleIds());
+    Reply<RpcResponse<ACLRoleBatchResponse>> batch(ACLRoleBatchGetRequest request, Permissions permissions) {
+        Set<String> expected = request.roleIds() == null ? Set.of() : Set.copyOf(request.roleIds());
         return watches.read(
                 Read.listing(
                                 new ListAclRows<>(AclTables.ROLES, AclTables.ROLES_BY_NAME),
                                 (roles, meta) -> new ACLRoleBatchResponse(
                                         roles.stream()
-                                                .filter(role -> wanted.contains(role.id()))
+                                                .filter(role -> expected.contains(role.id()))
                                                 .toList(),
                                         meta))
-                        .allowedBy(rights),
+                        .allowedBy(permissions),
                 request.options());
     }
 

@@ -9,14 +9,14 @@ import dev.praetor.model.acl.ACLRoleBatchSetRequest;
 import dev.praetor.model.acl.ACLRoleBuilder;
 import dev.praetor.model.acl.ACLRoleDeleteRequest;
 import dev.praetor.model.acl.ACLRoleSetRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.ContentHash;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.Uuids;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.acl.AclTables;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.util.List;
 
 /** Creates, updates and deletes roles (http-api.md rows 12, 14 and 15). Thread-safe. */
@@ -33,7 +33,7 @@ final class RoleWriter {
         this.links = new Links(tools);
     }
 
-    Reply<RpcResponse<ACLRole>> set(ACLRoleSetRequest request, Permissions rights) {
+    Reply<RpcResponse<ACLRole>> set(ACLRoleSetRequest request, Permissions permissions) {
         ACLRole role = request.role();
         if (role.name().isEmpty()) {
             throw new RpcException("Invalid Role: no Name is set");
@@ -73,11 +73,11 @@ final class RoleWriter {
     }
 
     /** Tokens keep their now dangling links to the role. */
-    Reply<RpcResponse<String>> delete(ACLRoleDeleteRequest request, Permissions rights) {
+    Reply<RpcResponse<String>> delete(ACLRoleDeleteRequest request, Permissions permissions) {
         AclIds.require(request.roleId(), "role");
         ACLRole role = tools.existing(AclTables.ROLES, request.roleId(), "role");
         return tools.propose(
                         MessageType.ACL_ROLE_DELETE, new ACLRoleBatchDeleteRequest(List.of(role.id())), "role delete")
-                .map(_ -> Answers.own(role.name()));
+                .map(_ -> Responses.unshared(role.name()));
     }
 }

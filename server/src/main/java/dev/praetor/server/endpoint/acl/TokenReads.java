@@ -18,13 +18,13 @@ import dev.praetor.model.acl.ExpandedTokenInfoCodec;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.PolicyTemplate;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.AclLookup;
 import dev.praetor.server.auth.GrantedRules;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.PermissionsFactory;
 import dev.praetor.server.auth.StateTokenResolver;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
@@ -55,23 +55,23 @@ final class TokenReads {
     }
 
     /** Reads a token by secret, which requires no permission, or by accessor ID, which requires {@code acl:read}. */
-    Reply<RpcResponse<ACLTokenResponse>> one(ACLTokenGetRequest request, Permissions rights) {
+    Reply<RpcResponse<ACLTokenResponse>> one(ACLTokenGetRequest request, Permissions permissions) {
         boolean bySecret = !request.tokenIdType().equals(ACLTokenGetRequest.ACCESSOR);
         // Client agents resolve tokens with stale reads, which can reach a follower before a new token does.
         boolean missing =
                 bySecret && request.options().allowStale() && !StateTokenResolver.has(tools.state(), request.tokenId());
-        Reply<Permissions> replicated = missing ? tools.tokens().ask(request.tokenId()) : null;
+        Reply<Permissions> replicated = missing ? tools.tokens().resolveAsync(request.tokenId()) : null;
         return replicated == null
-                ? read(request, bySecret, rights)
-                : replicated.otherwise(_ -> Reply.of(rights)).then(_ -> read(request, true, rights));
+                ? read(request, bySecret, permissions)
+                : replicated.otherwise(_ -> Reply.of(permissions)).then(_ -> read(request, true, permissions));
     }
 
     private Reply<RpcResponse<ACLTokenResponse>> read(
-            ACLTokenGetRequest request, boolean bySecret, Permissions rights) {
+            ACLTokenGetRequest request, boolean bySecret, Permissions permissions) {
         if (!bySecret) {
             AclIds.require(request.tokenId(), "token");
         }
-        boolean whole = bySecret || rights.allows(Resource.ACL, Access.WRITE, "");
+        boolean whole = bySecret || permissions.allows(Resource.ACL, Access.WRITE, "");
         return watches.read(
                 Read.row(
                                 new GetAclRow<>(
@@ -79,12 +79,12 @@ final class TokenReads {
                                         bySecret ? AclTables.TOKENS_BY_SECRET : null,
                                         request.tokenId()),
                                 (token, meta) -> new ACLTokenResponse(
-                                        shown(unexpired(token), whole),
+                                        redact(unexpired(token), whole),
                                         !whole,
                                         request.datacenter(),
                                         request.expanded() ? expanded(unexpired(token)) : ExpandedTokenInfoCodec.ZERO,
                                         meta))
-                        .allowedBy(rights),
+                        .allowedBy(permissions),
                 request.options());
     }
 
@@ -98,7 +98,7 @@ final class TokenReads {
         return token;
     }
 
-    private static ACLToken shown(ACLToken token, boolean whole) {
+    private static ACLToken redact(ACLToken token, boolean whole) {
         return whole ? token : ACLTokenBuilder.from(token).secretId(HIDDEN).build();
     }
 
@@ -118,7 +118,7 @@ final class TokenReads {
                 tools.nodeName());
     }
 
-    Reply<RpcResponse<ACLTokenListResponse>> list(ACLTokenListRequest request, Permissions rights) {
+    Reply<RpcResponse<ACLTokenListResponse>> list(ACLTokenListRequest request, Permissions permissions) {
         if (!request.policy().isEmpty()) {
             AclIds.require(request.policy(), "token");
         }
@@ -131,19 +131,19 @@ final class TokenReads {
         if (filters > 1) {
             throw new RpcException("can only filter by one of policy, role, serviceName, or methodName at a time");
         }
-        TokenFilter wanted = new TokenFilter(
+        TokenFilter expected = new TokenFilter(
                 request.includeLocal() == request.includeGlobal() ? null : request.includeLocal(),
                 request.policy(),
                 request.role(),
                 request.authMethod(),
                 request.serviceName(),
-                rights.allows(Resource.ACL, Access.WRITE, ""));
+                permissions.allows(Resource.ACL, Access.WRITE, ""));
         return watches.read(
                 Read.listing(
                                 new ListAclRows<>(AclTables.TOKENS),
-                                wanted,
-                                (tokens, meta) -> new ACLTokenListResponse(stubs(tokens, wanted.secrets()), meta))
-                        .allowedBy(rights),
+                                expected,
+                                (tokens, meta) -> new ACLTokenListResponse(stubs(tokens, expected.secrets()), meta))
+                        .allowedBy(permissions),
                 request.options());
     }
 
@@ -215,21 +215,21 @@ final class TokenReads {
     }
 
     /** Returns tokens for replication to another datacenter. */
-    Reply<RpcResponse<ACLTokenBatchResponse>> batch(ACLTokenBatchGetRequest request, Permissions rights) {
-        boolean whole = rights.allows(Resource.ACL, Access.WRITE, "");
-        Set<String> wanted = request.accessorIds() == null ? Set.of() : Set.copyOf(request.accessorIds());
+    Reply<RpcResponse<ACLTokenBatchResponse>> batch(ACLTokenBatchGetRequest request, Permissions permissions) {
+        boolean whole = permissions.allows(Resource.ACL, Access.WRITE, "");
+        Set<String> expected = request.accessorIds() == null ? Set.of() : Set.copyOf(request.accessorIds());
         return watches.read(
                 Read.listing(
                                 new ListAclRows<>(AclTables.TOKENS),
                                 (tokens, meta) -> new ACLTokenBatchResponse(
                                         tokens.stream()
-                                                .filter(token -> wanted.contains(token.accessorId()))
-                                                .map(token -> shown(token, whole))
+                                                .filter(token -> expected.contains(token.accessorId()))
+                                                .map(token -> redact(token, whole))
                                                 .toList(),
                                         !whole,
                                         false,
                                         meta))
-                        .allowedBy(rights),
+                        .allowedBy(permissions),
                 request.options());
     }
 }

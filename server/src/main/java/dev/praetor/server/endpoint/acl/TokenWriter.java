@@ -8,17 +8,17 @@ import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenDeleteRequest;
 import dev.praetor.model.acl.ACLTokenSetRequest;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.ContentHash;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.PermissionsFactory;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.Uuids;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.Builtin;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +36,7 @@ final class TokenWriter {
         this.links = new Links(tools);
     }
 
-    Reply<RpcResponse<ACLToken>> set(ACLTokenSetRequest request, Permissions rights) {
+    Reply<RpcResponse<ACLToken>> set(ACLTokenSetRequest request, Permissions permissions) {
         ACLToken token = request.aclToken();
         if (token.local()) {
             tools.requireTokens("Local tokens are disabled");
@@ -104,7 +104,7 @@ final class TokenWriter {
         if (end.isBefore(now)) {
             throw new RpcException("ExpirationTime cannot be before CreateTime");
         }
-        Duration shortest = tools.settings().shortestLife();
+        Duration shortest = tools.settings().minTokenTtl();
         Duration left = Duration.between(now, end);
         if (left.compareTo(shortest) < 0) {
             throw new RpcException("ExpirationTime cannot be less than " + GoDuration.format(shortest)
@@ -167,7 +167,7 @@ final class TokenWriter {
     }
 
     /** Creates a token with the same links as another token. */
-    Reply<RpcResponse<ACLToken>> clone(ACLTokenSetRequest request, Permissions rights) {
+    Reply<RpcResponse<ACLToken>> clone(ACLTokenSetRequest request, Permissions permissions) {
         ACLToken source = unexpired(request.aclToken().accessorId());
         if (source == null) {
             throw new RpcException("token does not exist: ACL not found");
@@ -175,7 +175,7 @@ final class TokenWriter {
         if (tools.isWrittenInPrimary(source)) {
             return tools.atPrimary(
                     AclMethods.TOKEN_CLONE,
-                    AclMethods.moved(request, tools.primary().name()));
+                    AclMethods.withDatacenter(request, tools.primary().name()));
         }
         if (!source.authMethod().isEmpty()) {
             throw new RpcException("Cannot clone a token created from an auth method");
@@ -190,7 +190,7 @@ final class TokenWriter {
                 false);
     }
 
-    Reply<RpcResponse<String>> delete(ACLTokenDeleteRequest request, Permissions rights) {
+    Reply<RpcResponse<String>> delete(ACLTokenDeleteRequest request, Permissions permissions) {
         String accessor = request.tokenId();
         if (!Uuids.isValid(accessor)) {
             throw new RpcException("Accessor ID is missing or an invalid UUID");
@@ -205,10 +205,10 @@ final class TokenWriter {
         if (tools.isWrittenInPrimary(present)) {
             return tools.atPrimary(
                     AclMethods.TOKEN_DELETE,
-                    AclMethods.moved(request, tools.primary().name()));
+                    AclMethods.withDatacenter(request, tools.primary().name()));
         }
         ACLToken token = tools.existing(AclTables.TOKENS, accessor, "token");
-        return remove(token).map(_ -> Answers.own(accessor));
+        return remove(token).map(_ -> Responses.unshared(accessor));
     }
 
     Reply<?> remove(ACLToken token) {

@@ -2,11 +2,11 @@ package dev.praetor.server.endpoint.acl;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.ACLAuthMethod;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.method.AuthMethod;
 import dev.praetor.server.auth.method.AuthMethods;
 import dev.praetor.server.auth.method.MethodException;
 import dev.praetor.server.auth.method.MethodTools;
-import dev.praetor.server.route.RpcException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -19,13 +19,13 @@ final class Validators {
 
     private final MethodTools tools;
     private final Executor blocking;
-    private final Map<String, Ready> ready = new ConcurrentHashMap<>();
+    private final Map<String, CacheEntry> ready = new ConcurrentHashMap<>();
 
-    private record Ready(ACLAuthMethod row, AuthMethod method) {}
+    private record CacheEntry(ACLAuthMethod row, AuthMethod method) {}
 
     /** A task that may block on external servers. */
     @FunctionalInterface
-    interface Work<T> {
+    interface BlockingTask<T> {
 
         T run() throws MethodException;
     }
@@ -39,7 +39,7 @@ final class Validators {
     }
 
     /** Runs a task off the event loop. If it throws, the reply fails with the same message. */
-    <T> Reply<T> work(Work<T> work) {
+    <T> Reply<T> runBlocking(BlockingTask<T> work) {
         return Reply.by(blocking, () -> {
             try {
                 return work.run();
@@ -52,17 +52,17 @@ final class Validators {
     /** Returns the cached instance for a stored auth method. Blocks. */
     @SuppressWarnings("ReferenceEquality") // an updated row is a new instance
     AuthMethod of(ACLAuthMethod row) throws MethodException {
-        Ready known = ready.get(row.name());
+        CacheEntry known = ready.get(row.name());
         if (known != null && known.row() == row) {
             return known.method();
         }
-        AuthMethod made = make(row);
-        ready.put(row.name(), new Ready(row, made));
-        return made;
+        AuthMethod created = create(row);
+        ready.put(row.name(), new CacheEntry(row, created));
+        return created;
     }
 
     /** Creates an uncached instance, for an auth method that is not stored yet. Blocks. */
-    AuthMethod make(ACLAuthMethod row) throws MethodException {
+    AuthMethod create(ACLAuthMethod row) throws MethodException {
         return AuthMethods.of(row.type(), row.config() == null ? Map.of() : row.config(), tools);
     }
 }

@@ -7,12 +7,12 @@ import dev.praetor.gossip.Pool;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.coordinate.Coordinates;
 import dev.praetor.model.request.DatacentersRequest;
-import dev.praetor.server.Pools;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.cluster.Pools;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.members.ServerMember;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,8 +37,8 @@ public final class CatalogListDatacenters implements ServiceMethod<DatacentersRe
     }
 
     @Override
-    public Reply<RpcResponse<List<String>>> call(DatacentersRequest request, Permissions rights) {
-        return Reply.of(Answers.own(nearestFirst()));
+    public Reply<RpcResponse<List<String>>> call(DatacentersRequest request, Permissions permissions) {
+        return Reply.of(Responses.unshared(nearestFirst()));
     }
 
     /** Returns the datacenter names, nearest first. */

@@ -6,12 +6,12 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeSelectors;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.DistanceSorter;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
@@ -24,7 +24,7 @@ import java.util.Map;
 public final class CatalogListNodes implements ServiceMethod<DCSpecificRequest, IndexedNodes> {
 
     private static final DistanceSorter.Rows<IndexedNodes, Node> ROWS = new DistanceSorter.Rows<>(
-            IndexedNodes::nodes, Node::node, (answer, sorted) -> new IndexedNodes(sorted, answer.meta()));
+            IndexedNodes::nodes, Node::node, (response, sorted) -> new IndexedNodes(sorted, response.meta()));
 
     private final Watches watches;
     private final DistanceSorter nearest;
@@ -35,8 +35,8 @@ public final class CatalogListNodes implements ServiceMethod<DCSpecificRequest, 
     }
 
     @Override
-    public Reply<RpcResponse<IndexedNodes>> call(DCSpecificRequest request, Permissions rights) {
-        return nearest.first(
+    public Reply<RpcResponse<IndexedNodes>> call(DCSpecificRequest request, Permissions permissions) {
+        return nearest.nearestFirst(
                 watches.read(
                         Read.listing(
                                         new ListNodes(Scope.ofPeer(request.peerName())),
@@ -44,7 +44,7 @@ public final class CatalogListNodes implements ServiceMethod<DCSpecificRequest, 
                                                 Filters.orEmpty(request.nodeMetaFilters()),
                                                 Filters.expression(request.options(), NodeSelectors.ALL)),
                                         IndexedNodes::new)
-                                .seenBy(rights, AclFilters.NODES),
+                                .seenBy(permissions, AclFilters.NODES),
                         request.options()),
                 request.source(),
                 ROWS);

@@ -8,11 +8,11 @@ import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.catalog.ServiceNodeSelectors;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
@@ -35,10 +35,10 @@ public final class CatalogListServices implements ServiceMethod<DCSpecificReques
     }
 
     @Override
-    public Reply<RpcResponse<IndexedServices>> call(DCSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedServices>> call(DCSpecificRequest request, Permissions permissions) {
         Filter<ServiceNode> expression = Filters.expression(request.options(), ServiceNodeSelectors.ALL);
         // A name is visible only if one of its instances is, which also requires read access to the node.
-        if (!expression.isEmpty() || !rights.authorizer().allowsAll(Resource.NODE, Access.READ)) {
+        if (!expression.isEmpty() || !permissions.authorizer().allowsAll(Resource.NODE, Access.READ)) {
             return watches.read(
                     Read.listing(
                                     new ListInstances(
@@ -46,8 +46,8 @@ public final class CatalogListServices implements ServiceMethod<DCSpecificReques
                                             Filters.orEmpty(request.nodeMetaFilters())),
                                     new ByName(expression),
                                     IndexedServices::new)
-                            .seenBy(rights, AclFilters.INSTANCES)
-                            .filteredByNodeMeta(rights, Filters.orEmpty(request.nodeMetaFilters())),
+                            .seenBy(permissions, AclFilters.INSTANCES)
+                            .filteredByNodeMeta(permissions, Filters.orEmpty(request.nodeMetaFilters())),
                     request.options());
         }
         return watches.read(
@@ -55,7 +55,7 @@ public final class CatalogListServices implements ServiceMethod<DCSpecificReques
                                 new ListServices(
                                         Scope.ofPeer(request.peerName()), Filters.orEmpty(request.nodeMetaFilters())),
                                 IndexedServices::new)
-                        .seenBy(rights, AclFilters.SERVICE_NAMES),
+                        .seenBy(permissions, AclFilters.SERVICE_NAMES),
                 request.options());
     }
 

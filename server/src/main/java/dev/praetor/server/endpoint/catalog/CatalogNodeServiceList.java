@@ -9,15 +9,15 @@ import dev.praetor.model.catalog.NodeServiceSelectors;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.removal.PendingRemoval;
 import dev.praetor.model.request.NodeSpecificRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.endpoint.removal.RemovalMarks;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
@@ -43,7 +43,7 @@ public final class CatalogNodeServiceList implements ServiceMethod<NodeSpecificR
     }
 
     @Override
-    public Reply<RpcResponse<IndexedNodeServiceList>> call(NodeSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedNodeServiceList>> call(NodeSpecificRequest request, Permissions permissions) {
         if (request.node().isEmpty()) {
             return Reply.failed(new RpcException("Must provide node"));
         }
@@ -52,24 +52,25 @@ public final class CatalogNodeServiceList implements ServiceMethod<NodeSpecificR
                                 new ListNodeServices(Scope.ofPeer(request.peerName()), request.node()),
                                 new Matching(Filters.expression(request.options(), NodeServiceSelectors.ALL)),
                                 IndexedNodeServiceList::new)
-                        .seenBy(rights, AclFilters.NODE_SERVICE_LIST),
+                        .seenBy(permissions, AclFilters.NODE_SERVICE_LIST),
                 request.options());
         return request.peerName().isEmpty()
-                        && new StoredPermissions(rights, proposals.state()).allowsNodeWrite(request.node())
-                ? services.map(answer -> withRemovals(answer, request.node()))
+                        && new StoredPermissions(permissions, proposals.state()).allowsNodeWrite(request.node())
+                ? services.map(response -> withRemovals(response, request.node()))
                 : services;
     }
 
     /** Reads removals after services, so that an agent that finds a service missing also finds its removal mark. */
-    private RpcResponse<IndexedNodeServiceList> withRemovals(RpcResponse<IndexedNodeServiceList> answer, String node) {
+    private RpcResponse<IndexedNodeServiceList> withRemovals(
+            RpcResponse<IndexedNodeServiceList> response, String node) {
         List<PendingRemoval> removals =
                 RemovalMarks.pending(proposals.state(), node, Instant.ofEpochMilli(clock.wallMillis()));
         if (removals.isEmpty()) {
-            return answer;
+            return response;
         }
-        IndexedNodeServiceList found = answer.value();
+        IndexedNodeServiceList found = response.value();
         return new RpcResponse<>(
-                new IndexedNodeServiceList(found.nodeServices(), removals, found.meta()), answer.encodings());
+                new IndexedNodeServiceList(found.nodeServices(), removals, found.meta()), response.encodings());
     }
 
     /** Selects the services that match a filter expression. With an expression, the list is never null. */

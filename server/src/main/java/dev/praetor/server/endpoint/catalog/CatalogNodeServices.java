@@ -7,12 +7,12 @@ import dev.praetor.model.catalog.NodeServiceSelectors;
 import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.NodeSpecificRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
@@ -32,7 +32,7 @@ public final class CatalogNodeServices implements ServiceMethod<NodeSpecificRequ
     }
 
     @Override
-    public Reply<RpcResponse<IndexedNodeServices>> call(NodeSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedNodeServices>> call(NodeSpecificRequest request, Permissions permissions) {
         if (request.node().isEmpty()) {
             return Reply.failed(new RpcException("Must provide node"));
         }
@@ -41,7 +41,7 @@ public final class CatalogNodeServices implements ServiceMethod<NodeSpecificRequ
                                 new GetNodeServices(Scope.ofPeer(request.peerName()), request.node()),
                                 new Matching(Filters.expression(request.options(), NodeServiceSelectors.ALL)),
                                 IndexedNodeServices::new)
-                        .seenBy(rights, AclFilters.NODE_SERVICES),
+                        .seenBy(permissions, AclFilters.NODE_SERVICES),
                 request.options());
     }
 

@@ -5,11 +5,11 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.request.DeregisterRequest;
-import dev.praetor.model.request.RegisterRequest;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.StoredPermissions;
-import dev.praetor.server.route.RpcException;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.table.StateReader;
@@ -29,8 +29,8 @@ final class CatalogPermissions {
      *
      * @throws RpcException if any part is denied or refers to an unknown service
      */
-    static void require(Permissions rights, RegisterRequest request, StateReader state) {
-        StoredPermissions stored = new StoredPermissions(rights, state);
+    static void require(Permissions permissions, RegisterRequest request, StateReader state) {
+        StoredPermissions stored = new StoredPermissions(permissions, state);
         NodeService service = request.service();
         if (service != null) {
             stored.requireServiceNames(service);
@@ -41,7 +41,7 @@ final class CatalogPermissions {
         if (service != null) {
             ServiceInstance replaced = CatalogReads.service(state, request.node(), service.id());
             if (replaced != null
-                    && !rights.allows(
+                    && !permissions.allows(
                             Resource.SERVICE, Access.WRITE, replaced.service().service())) {
                 throw new RpcException("Permission denied");
             }
@@ -68,7 +68,7 @@ final class CatalogPermissions {
             throw new RpcException(
                     "Unknown service ID '" + check.serviceId() + "' for check ID '" + check.checkId() + "'");
         }
-        stored.rights()
+        stored.permissions()
                 .require(Resource.SERVICE, Access.WRITE, service.service().service());
     }
 
@@ -91,8 +91,8 @@ final class CatalogPermissions {
      *
      * @throws RpcException if access is denied, or the object does not exist and its owner is therefore unknown
      */
-    static void require(Permissions rights, DeregisterRequest request, StateReader state) {
-        StoredPermissions stored = new StoredPermissions(rights, state);
+    static void require(Permissions permissions, DeregisterRequest request, StateReader state) {
+        StoredPermissions stored = new StoredPermissions(permissions, state);
         if (stored.allowsNodeWrite(request.node())) {
             return;
         }
@@ -101,7 +101,8 @@ final class CatalogPermissions {
             if (service == null) {
                 throw new RpcException("Unknown service ID '" + request.serviceId() + "'");
             }
-            rights.require(Resource.SERVICE, Access.WRITE, service.service().service());
+            permissions.require(
+                    Resource.SERVICE, Access.WRITE, service.service().service());
             return;
         }
         if (!request.checkId().isEmpty()) {
@@ -110,7 +111,7 @@ final class CatalogPermissions {
                 throw new RpcException("Unknown check ID '" + request.checkId() + "'");
             }
             if (!check.serviceId().isEmpty()) {
-                rights.require(Resource.SERVICE, Access.WRITE, stored.serviceOf(check));
+                permissions.require(Resource.SERVICE, Access.WRITE, stored.serviceOf(check));
                 return;
             }
         }

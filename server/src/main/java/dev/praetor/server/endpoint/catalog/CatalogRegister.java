@@ -4,16 +4,16 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeService;
-import dev.praetor.model.request.RegisterRequest;
-import dev.praetor.model.request.RegisterRequestBuilder;
+import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
+import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.Nothing;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.server.endpoint.Responses;
+import dev.praetor.state.modules.MessageType;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,10 +27,12 @@ public final class CatalogRegister implements ServiceMethod<RegisterRequest, Not
     }
 
     @Override
-    public Reply<RpcResponse<Nothing>> call(RegisterRequest request, Permissions rights) {
+    public Reply<RpcResponse<Nothing>> call(RegisterRequest request, Permissions permissions) {
         RegisterRequest prepared = prepare(request);
-        CatalogPermissions.require(rights, prepared, proposals.state());
-        return proposals.propose(MessageType.REGISTER, prepared, "").map(applied -> Answers.own(Nothing.INSTANCE));
+        CatalogPermissions.require(permissions, prepared, proposals.state());
+        return proposals
+                .propose(MessageType.REGISTER, prepared, "")
+                .map(applied -> Responses.unshared(Nothing.INSTANCE));
     }
 
     /**
@@ -51,7 +53,7 @@ public final class CatalogRegister implements ServiceMethod<RegisterRequest, Not
                 .service(service)
                 .check(null)
                 .checks(checks(request))
-                .writeRequest(Answers.NO_TOKEN)
+                .writeRequest(Responses.NO_TOKEN)
                 .build();
     }
 

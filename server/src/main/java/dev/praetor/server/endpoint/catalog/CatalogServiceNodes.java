@@ -8,14 +8,14 @@ import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.catalog.ServiceNodeSelectors;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.ServiceSpecificRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.DistanceSorter;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.endpoint.ServiceFilter;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
@@ -33,7 +33,7 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
     private static final DistanceSorter.Rows<IndexedServiceNodes, ServiceNode> ROWS = new DistanceSorter.Rows<>(
             IndexedServiceNodes::serviceNodes,
             ServiceNode::node,
-            (answer, sorted) -> new IndexedServiceNodes(sorted, answer.meta()));
+            (response, sorted) -> new IndexedServiceNodes(sorted, response.meta()));
 
     private final Watches watches;
     private final DistanceSorter nearest;
@@ -44,15 +44,15 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
     }
 
     @Override
-    public Reply<RpcResponse<IndexedServiceNodes>> call(ServiceSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedServiceNodes>> call(ServiceSpecificRequest request, Permissions permissions) {
         if (request.serviceName().isEmpty() && !request.serviceAddress().isEmpty()) {
-            return nearest.first(
+            return nearest.nearestFirst(
                     watches.read(
                             Read.listing(
                                             new ListInstancesAtAddress(
                                                     Scope.ofPeer(request.peerName()), request.serviceAddress()),
                                             IndexedServiceNodes::new)
-                                    .seenBy(rights, AclFilters.INSTANCES),
+                                    .seenBy(permissions, AclFilters.INSTANCES),
                             request.options()),
                     request.source(),
                     ROWS);
@@ -60,17 +60,17 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
         if (request.serviceName().isEmpty()) {
             return Reply.failed(new RpcException("Must provide service name"));
         }
-        if (request.connect() && !rights.allows(Resource.SERVICE, Access.READ, request.serviceName())) {
+        if (request.connect() && !permissions.allows(Resource.SERVICE, Access.READ, request.serviceName())) {
             return watches.read(
                     Read.listing(
                                     new ListServiceInstances(
                                             Scope.ofPeer(request.peerName()), request.serviceName(), true),
                                     new Nothing(),
                                     (none, meta) -> new IndexedServiceNodes(none, meta.withoutLeader()))
-                            .allowedBy(rights),
+                            .allowedBy(permissions),
                     request.options());
         }
-        return nearest.first(
+        return nearest.nearestFirst(
                 watches.read(
                         Read.listing(
                                         new ListServiceInstances(
@@ -81,7 +81,7 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
                                                 ServiceFilter.of(request),
                                                 Filters.expression(request.options(), ServiceNodeSelectors.ALL)),
                                         IndexedServiceNodes::new)
-                                .seenBy(rights, AclFilters.INSTANCES),
+                                .seenBy(permissions, AclFilters.INSTANCES),
                         request.options()),
                 request.source(),
                 ROWS);

@@ -1,7 +1,7 @@
 package dev.praetor.server.endpoint.catalog;
 
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.endpoint.Uuids;
-import dev.praetor.server.route.RpcException;
 
 /** Stateless node validation, with the messages of Consul's UUID parser (verified against 1.21.4). */
 public final class NodeRules {
@@ -14,9 +14,9 @@ public final class NodeRules {
             throw new RpcException("Must provide node");
         }
         if (!id.isEmpty()) {
-            String fault = Uuids.fault(id);
-            if (fault != null) {
-                throw new RpcException("Bad node ID: " + fault);
+            String error = Uuids.validationError(id);
+            if (error != null) {
+                throw new RpcException("Bad node ID: " + error);
             }
         }
     }

@@ -6,7 +6,7 @@ import dev.praetor.model.catalog.ExposePath;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.Upstream;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -84,9 +84,9 @@ public final class ServiceRules {
         }
         Set<String> known = new HashSet<>();
         for (Upstream upstream : upstreams) {
-            String fault = fault(upstream);
-            if (fault != null) {
-                errors.add(fault);
+            String error = error(upstream);
+            if (error != null) {
+                errors.add(error);
                 continue;
             }
             String key = String.format(
@@ -103,7 +103,7 @@ public final class ServiceRules {
         }
     }
 
-    private static @Nullable String fault(Upstream upstream) {
+    private static @Nullable String error(Upstream upstream) {
         switch (upstream.destinationType()) {
             case "", "service", "prepared_query" -> {}
             default -> {

@@ -7,11 +7,11 @@ import dev.praetor.model.config.entry.ControlledEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.command.MessageType;
 import dev.praetor.state.config.GetConfigEntry;
+import dev.praetor.state.modules.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,33 +33,33 @@ final class CheckedWrites {
      * @param cas whether the caller requested a check-and-set against the entry's modify index
      * @return false if that check failed
      */
-    Reply<Boolean> upsert(String datacenter, ConfigEntry entry, boolean cas, Permissions rights) {
+    Reply<Boolean> upsert(String datacenter, ConfigEntry entry, boolean cas, Permissions permissions) {
         StateSnapshot state = proposals.state();
         ConfigEntry stored = stored(entry, state);
-        EntryPermissions.requireWriteStored(rights, entry, stored, state);
+        EntryPermissions.requireWriteStored(permissions, entry, stored, state);
         if (stored != null && isSame(entry, stored)) {
             return Reply.of(true);
         }
-        if (EntryPermissions.mayWriteAll(rights, entry)) {
+        if (EntryPermissions.mayWriteAll(permissions, entry)) {
             return propose(datacenter, cas ? ConfigEntryRequest.UPSERT_CAS : ConfigEntryRequest.UPSERT, entry);
         }
         return proposeAgainst(stored, datacenter, ConfigEntryRequest.UPSERT_CAS, entry, cas)
-                .then(done -> done || cas ? Reply.of(done) : upsert(datacenter, entry, false, rights));
+                .then(done -> done || cas ? Reply.of(done) : upsert(datacenter, entry, false, permissions));
     }
 
     /** Deletes an entry, like {@link #upsert}. An entry that does not exist counts as deleted. */
-    Reply<Boolean> delete(String datacenter, ConfigEntry entry, boolean cas, Permissions rights) {
+    Reply<Boolean> delete(String datacenter, ConfigEntry entry, boolean cas, Permissions permissions) {
         StateSnapshot state = proposals.state();
         ConfigEntry stored = stored(entry, state);
         if (stored == null) {
             return Reply.of(true);
         }
-        EntryPermissions.requireWriteStored(rights, entry, stored, state);
-        if (EntryPermissions.mayWriteAll(rights, entry)) {
+        EntryPermissions.requireWriteStored(permissions, entry, stored, state);
+        if (EntryPermissions.mayWriteAll(permissions, entry)) {
             return propose(datacenter, cas ? ConfigEntryRequest.DELETE_CAS : ConfigEntryRequest.DELETE, entry);
         }
         return proposeAgainst(stored, datacenter, ConfigEntryRequest.DELETE_CAS, entry, cas)
-                .then(done -> done || cas ? Reply.of(done) : delete(datacenter, entry, false, rights));
+                .then(done -> done || cas ? Reply.of(done) : delete(datacenter, entry, false, permissions));
     }
 
     private static @Nullable ConfigEntry stored(ConfigEntry entry, StateSnapshot state) {
@@ -85,7 +85,7 @@ final class CheckedWrites {
         return proposals
                 .propose(
                         MessageType.CONFIG_ENTRY,
-                        new ConfigEntryRequest(datacenter, operation, entry, Answers.NO_TOKEN),
+                        new ConfigEntryRequest(datacenter, operation, entry, Responses.NO_TOKEN),
                         "")
                 .map(applied -> !Boolean.FALSE.equals(applied.result()));
     }

@@ -6,12 +6,12 @@ import dev.praetor.model.config.EntryHash;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.rule.EntryException;
 import dev.praetor.model.config.rule.EntryRules;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 
 /** Writes a config entry. Returns true if it was written or an identical entry already exists. */
 public final class ConfigEntryApply implements ServiceMethod<ConfigEntryRequest, Boolean> {
@@ -23,14 +23,14 @@ public final class ConfigEntryApply implements ServiceMethod<ConfigEntryRequest,
     }
 
     @Override
-    public Reply<RpcResponse<Boolean>> call(ConfigEntryRequest request, Permissions rights) {
+    public Reply<RpcResponse<Boolean>> call(ConfigEntryRequest request, Permissions permissions) {
         if (request.entry() == null) {
             throw new RpcException("config entry is nil");
         }
         ConfigEntry entry = EntryHash.hashed(checked(request.entry()));
-        EntryPermissions.requireWrite(rights, entry);
+        EntryPermissions.requireWrite(permissions, entry);
         boolean cas = request.op().equals(ConfigEntryRequest.UPSERT_CAS);
-        return writes.upsert(request.datacenter(), entry, cas, rights).map(Answers::own);
+        return writes.upsert(request.datacenter(), entry, cas, permissions).map(Responses::unshared);
     }
 
     private static ConfigEntry checked(ConfigEntry entry) {

@@ -4,12 +4,12 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.ConfigEntryDeleteResponse;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 
 /** Deletes a config entry. Succeeds even if it does not exist. */
 public final class ConfigEntryDelete implements ServiceMethod<ConfigEntryRequest, ConfigEntryDeleteResponse> {
@@ -21,14 +21,14 @@ public final class ConfigEntryDelete implements ServiceMethod<ConfigEntryRequest
     }
 
     @Override
-    public Reply<RpcResponse<ConfigEntryDeleteResponse>> call(ConfigEntryRequest request, Permissions rights) {
+    public Reply<RpcResponse<ConfigEntryDeleteResponse>> call(ConfigEntryRequest request, Permissions permissions) {
         ConfigEntry entry = request.entry();
         if (entry == null) {
             throw new RpcException("config entry is nil");
         }
-        EntryPermissions.requireWrite(rights, entry);
+        EntryPermissions.requireWrite(permissions, entry);
         boolean cas = request.op().equals(ConfigEntryRequest.DELETE_CAS);
-        return writes.delete(request.datacenter(), entry, cas, rights)
-                .map(deleted -> Answers.own(new ConfigEntryDeleteResponse(deleted)));
+        return writes.delete(request.datacenter(), entry, cas, permissions)
+                .map(deleted -> Responses.unshared(new ConfigEntryDeleteResponse(deleted)));
     }
 }

@@ -4,9 +4,9 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.ConfigEntryQuery;
 import dev.praetor.model.config.ConfigEntryResponse;
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.config.GetConfigEntry;
@@ -21,18 +21,18 @@ public final class ConfigEntryGet implements ServiceMethod<ConfigEntryQuery, Con
     }
 
     @Override
-    public Reply<RpcResponse<ConfigEntryResponse>> call(ConfigEntryQuery request, Permissions rights) {
-        EntryPermissions.requireRead(rights, Kinds.require(request.kind()), request.name());
+    public Reply<RpcResponse<ConfigEntryResponse>> call(ConfigEntryQuery request, Permissions permissions) {
+        EntryPermissions.requireRead(permissions, Kinds.require(request.kind()), request.name());
         return watches.read(
                         Read.row(new GetConfigEntry(request.kind(), request.name()), ConfigEntryResponse::new)
-                                .allowedBy(rights),
+                                .allowedBy(permissions),
                         request.options())
-                .map(answer -> {
-                    ConfigEntry stored = answer.value().entry();
+                .map(response -> {
+                    ConfigEntry stored = response.value().entry();
                     if (stored != null) {
-                        EntryPermissions.requireReadStored(rights, stored, request.name());
+                        EntryPermissions.requireReadStored(permissions, stored, request.name());
                     }
-                    return answer;
+                    return response;
                 });
     }
 }

@@ -7,11 +7,11 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntrySelectors;
 import dev.praetor.model.filter.Filter;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
@@ -28,7 +28,7 @@ public final class ConfigEntryList implements ServiceMethod<ConfigEntryQuery, In
     }
 
     @Override
-    public Reply<RpcResponse<IndexedConfigEntries>> call(ConfigEntryQuery request, Permissions rights) {
+    public Reply<RpcResponse<IndexedConfigEntries>> call(ConfigEntryQuery request, Permissions permissions) {
         String kind = request.kind();
         if (!kind.isEmpty()) {
             Kinds.require(kind);
@@ -41,7 +41,7 @@ public final class ConfigEntryList implements ServiceMethod<ConfigEntryQuery, In
                                 new ListConfigEntries(kind),
                                 new Matching(Filters.expression(request.options(), ServiceConfigEntrySelectors.ALL)),
                                 (entries, meta) -> new IndexedConfigEntries(kind, entries, meta))
-                        .seenBy(rights, EntryPermissions.VISIBLE),
+                        .seenBy(permissions, EntryPermissions.VISIBLE),
                 request.options());
     }
 

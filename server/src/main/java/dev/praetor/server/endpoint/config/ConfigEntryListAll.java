@@ -4,9 +4,9 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.ConfigEntryListAllRequest;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.IndexedGenericConfigEntries;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.config.ListEntriesOfKinds;
@@ -33,14 +33,15 @@ public final class ConfigEntryListAll implements ServiceMethod<ConfigEntryListAl
     }
 
     @Override
-    public Reply<RpcResponse<IndexedGenericConfigEntries>> call(ConfigEntryListAllRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedGenericConfigEntries>> call(
+            ConfigEntryListAllRequest request, Permissions permissions) {
         List<String> kinds = request.kinds();
         return watches.read(
                 Read.listing(
                                 new ListEntriesOfKinds(
                                         new TreeSet<>(kinds == null || kinds.isEmpty() ? OLDEST : kinds)),
                                 IndexedGenericConfigEntries::new)
-                        .seenBy(rights, EntryPermissions.VISIBLE),
+                        .seenBy(permissions, EntryPermissions.VISIBLE),
                 request.options());
     }
 }

@@ -1,12 +1,11 @@
 package dev.praetor.server.endpoint.config;
 
+import dev.praetor.protocol.ConfigMethods;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.leader.BootstrapConfigEntries;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.server.route.ConfigMethods;
-import dev.praetor.server.route.RpcException;
 import dev.praetor.server.watch.Watches;
 
 /** Config entries: their methods, and the initial entries from the agent's configuration. */
@@ -27,7 +26,7 @@ public final class ConfigModule implements ServerModule {
                     _ -> new BootstrapConfigEntries(
                             context.consensus(),
                             context.datacenter(),
-                            context.settings().firstEntries()));
+                            context.settings().bootstrapEntries()));
         }
     }
 

@@ -6,10 +6,10 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.ServiceLinks;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.server.auth.AclFilter;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.server.watch.AclFilter;
 import dev.praetor.state.StateSnapshot;
 import java.util.Collection;
 import java.util.List;
@@ -21,27 +21,28 @@ final class EntryPermissions {
     /** Filters out the entries that the caller cannot read. */
     static final AclFilter<List<ConfigEntry>> VISIBLE = new AclFilter<>(
             List.of(Resource.SERVICE, Resource.INTENTION, Resource.MESH),
-            (rights, entries) -> Filters.keep(entries, entry -> mayRead(rights, EntryKind.of(entry), entry.name())));
+            (permissions, entries) ->
+                    Filters.keep(entries, entry -> mayRead(permissions, EntryKind.of(entry), entry.name())));
 
     private EntryPermissions() {}
 
-    private static boolean mayRead(Authorizer rights, EntryKind kind, String name) {
+    private static boolean mayRead(Authorizer permissions, EntryKind kind, String name) {
         return switch (reading(kind)) {
             case null -> true;
             case MESH ->
-                rights.allows(Resource.MESH, Access.READ, "")
-                        || kind == EntryKind.JWT_PROVIDER && rights.allowsAny(Resource.SERVICE, Access.WRITE);
-            case Resource named -> rights.allows(named, Access.READ, name);
+                permissions.allows(Resource.MESH, Access.READ, "")
+                        || kind == EntryKind.JWT_PROVIDER && permissions.allowsAny(Resource.SERVICE, Access.WRITE);
+            case Resource named -> permissions.allows(named, Access.READ, name);
         };
     }
 
     /**
      * @throws RpcException if the token cannot read the entry
      */
-    static void requireRead(Permissions rights, EntryKind kind, String name) {
+    static void requireRead(Permissions permissions, EntryKind kind, String name) {
         Resource resource = reading(kind);
-        if (resource != null && !mayRead(rights.authorizer(), kind, name)) {
-            throw rights.refusal(resource, Access.READ, resource == Resource.MESH ? "" : name);
+        if (resource != null && !mayRead(permissions.authorizer(), kind, name)) {
+            throw permissions.denied(resource, Access.READ, resource == Resource.MESH ? "" : name);
         }
     }
 
@@ -51,11 +52,11 @@ final class EntryPermissions {
      *
      * @throws RpcException if the token may not read the entry
      */
-    static void requireReadStored(Permissions rights, ConfigEntry stored, String requested) {
+    static void requireReadStored(Permissions permissions, ConfigEntry stored, String requested) {
         EntryKind kind = EntryKind.of(stored);
         Resource resource = reading(kind);
-        if (resource != null && !mayRead(rights.authorizer(), kind, stored.name())) {
-            throw rights.refusal(resource, Access.READ, requested);
+        if (resource != null && !mayRead(permissions.authorizer(), kind, stored.name())) {
+            throw permissions.denied(resource, Access.READ, requested);
         }
     }
 
@@ -80,14 +81,14 @@ final class EntryPermissions {
     /**
      * @throws RpcException if the token cannot write or delete the entry
      */
-    static void requireWrite(Permissions rights, ConfigEntry entry) {
+    static void requireWrite(Permissions permissions, ConfigEntry entry) {
         EntryKind kind = EntryKind.of(entry);
         if (kind == EntryKind.BOUND_API_GATEWAY) {
             throw new RpcException("Permission denied: only writeable by controller");
         }
         Resource resource = writing(kind);
-        rights.require(resource, Access.WRITE, resource == Resource.MESH ? "" : entry.name());
-        linkedServices(entry).forEach(service -> rights.require(Resource.SERVICE, Access.READ, service));
+        permissions.require(resource, Access.WRITE, resource == Resource.MESH ? "" : entry.name());
+        linkedServices(entry).forEach(service -> permissions.require(Resource.SERVICE, Access.READ, service));
     }
 
     private static Collection<String> linkedServices(ConfigEntry entry) {
@@ -104,21 +105,21 @@ final class EntryPermissions {
      * @throws RpcException if the token lacks permission on that name
      */
     static void requireWriteStored(
-            Permissions rights, ConfigEntry entry, @Nullable ConfigEntry stored, StateSnapshot state) {
+            Permissions permissions, ConfigEntry entry, @Nullable ConfigEntry stored, StateSnapshot state) {
         Resource resource = writing(EntryKind.of(entry));
-        if (!StoredNames.mayWrite(rights, resource, entry.name(), stored, state)) {
-            throw rights.refusal(resource, Access.WRITE, entry.name());
+        if (!StoredNames.mayWrite(permissions, resource, entry.name(), stored, state)) {
+            throw permissions.denied(resource, Access.WRITE, entry.name());
         }
         for (String service : linkedServices(entry)) {
-            if (!StoredNames.mayLinkTo(rights, service, state)) {
-                throw rights.refusal(Resource.SERVICE, Access.READ, service);
+            if (!StoredNames.mayLinkTo(permissions, service, state)) {
+                throw permissions.denied(Resource.SERVICE, Access.READ, service);
             }
         }
     }
 
     /** Whether the token may write entries of this kind under every name, so that the stored name does not matter. */
-    static boolean mayWriteAll(Permissions rights, ConfigEntry entry) {
-        return rights.authorizer().allowsAll(writing(EntryKind.of(entry)), Access.WRITE);
+    static boolean mayWriteAll(Permissions permissions, ConfigEntry entry) {
+        return permissions.authorizer().allowsAll(writing(EntryKind.of(entry)), Access.WRITE);
     }
 
     private static Resource writing(EntryKind kind) {

@@ -1,7 +1,7 @@
 package dev.praetor.server.endpoint.config;
 
 import dev.praetor.model.config.EntryKind;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 
 /** Parses the config entry kind of a request. */
 final class Kinds {

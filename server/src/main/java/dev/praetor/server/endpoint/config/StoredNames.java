@@ -31,38 +31,42 @@ public final class StoredNames {
      * @param stored the entry that the write replaces; {@code null} if there is none
      */
     public static boolean mayWrite(
-            Permissions rights, Resource resource, String name, @Nullable ConfigEntry stored, StateSnapshot state) {
-        if (rights.authorizer().allowsAll(resource, Access.WRITE)) {
+            Permissions permissions,
+            Resource resource,
+            String name,
+            @Nullable ConfigEntry stored,
+            StateSnapshot state) {
+        if (permissions.authorizer().allowsAll(resource, Access.WRITE)) {
             return true;
         }
         if (stored != null) {
-            return rights.allows(resource, Access.WRITE, stored.name());
+            return permissions.allows(resource, Access.WRITE, stored.name());
         }
-        return allowsRegistered(rights, resource, Access.WRITE, name, state);
+        return allowsRegistered(permissions, resource, Access.WRITE, name, state);
     }
 
     /**
      * Whether a token may route to a service: it needs read permission on the entries and the registered services that
      * the name reaches.
      */
-    static boolean mayLinkTo(Permissions rights, String service, StateSnapshot state) {
-        if (rights.authorizer().allowsAll(Resource.SERVICE, Access.READ)) {
+    static boolean mayLinkTo(Permissions permissions, String service, StateSnapshot state) {
+        if (permissions.authorizer().allowsAll(Resource.SERVICE, Access.READ)) {
             return true;
         }
         for (EntryKind kind : LINKED) {
             ConfigEntry stored =
                     new GetConfigEntry(kind.text(), service).run(state).value();
-            if (stored != null && !rights.allows(Resource.SERVICE, Access.READ, stored.name())) {
+            if (stored != null && !permissions.allows(Resource.SERVICE, Access.READ, stored.name())) {
                 return false;
             }
         }
-        return allowsRegistered(rights, Resource.SERVICE, Access.READ, service, state);
+        return allowsRegistered(permissions, Resource.SERVICE, Access.READ, service, state);
     }
 
     private static boolean allowsRegistered(
-            Permissions rights, Resource resource, Access access, String name, StateSnapshot state) {
+            Permissions permissions, Resource resource, Access access, String name, StateSnapshot state) {
         return new ListServiceInstances(name, false)
                 .run(state).value().stream()
-                        .allMatch(instance -> rights.allows(resource, access, instance.serviceName()));
+                        .allMatch(instance -> permissions.allows(resource, access, instance.serviceName()));
     }
 }

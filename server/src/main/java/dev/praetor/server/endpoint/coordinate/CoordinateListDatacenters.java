@@ -7,13 +7,13 @@ import dev.praetor.gossip.Pool;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.coordinate.DatacenterMap;
-import dev.praetor.server.Pools;
+import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.cluster.Pools;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.members.ServerMember;
-import dev.praetor.server.route.Nothing;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -29,9 +29,9 @@ public final class CoordinateListDatacenters implements ServiceMethod<Nothing, L
     }
 
     @Override
-    public Reply<RpcResponse<List<DatacenterMap>>> call(Nothing request, Permissions rights) {
+    public Reply<RpcResponse<List<DatacenterMap>>> call(Nothing request, Permissions permissions) {
         Pool wan = pools.wan();
-        return Reply.of(Answers.own(wan == null ? List.of() : maps(wan)));
+        return Reply.of(Responses.unshared(wan == null ? List.of() : maps(wan)));
     }
 
     private static List<DatacenterMap> maps(Pool wan) {
@@ -41,10 +41,10 @@ public final class CoordinateListDatacenters implements ServiceMethod<Nothing, L
             if (server == null || server.status() == MemberStatus.LEFT) {
                 continue;
             }
-            List<Coordinate> there = known.computeIfAbsent(server.datacenter(), datacenter -> new ArrayList<>());
+            List<Coordinate> present = known.computeIfAbsent(server.datacenter(), datacenter -> new ArrayList<>());
             Coord coordinate = wan.coordinate(member.name());
             if (coordinate != null) {
-                there.add(new Coordinate(server.name(), "", "", coordinate));
+                present.add(new Coordinate(server.name(), "", "", coordinate));
             }
         }
         List<DatacenterMap> maps = new ArrayList<>();

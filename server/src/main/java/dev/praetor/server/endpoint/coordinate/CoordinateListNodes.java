@@ -3,10 +3,10 @@ package dev.praetor.server.endpoint.coordinate;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.coordinate.IndexedCoordinates;
 import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.coordinate.ListCoordinates;
@@ -21,9 +21,10 @@ public final class CoordinateListNodes implements ServiceMethod<DCSpecificReques
     }
 
     @Override
-    public Reply<RpcResponse<IndexedCoordinates>> call(DCSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedCoordinates>> call(DCSpecificRequest request, Permissions permissions) {
         return watches.read(
-                Read.listing(new ListCoordinates(), IndexedCoordinates::new).seenBy(rights, AclFilters.COORDINATES),
+                Read.listing(new ListCoordinates(), IndexedCoordinates::new)
+                        .seenBy(permissions, AclFilters.COORDINATES),
                 request.options());
     }
 }

@@ -1,9 +1,9 @@
 package dev.praetor.server.endpoint.coordinate;
 
+import dev.praetor.protocol.CoordinateMethods;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.server.route.CoordinateMethods;
 
 /** Network coordinates. */
 public final class CoordinateModule implements ServerModule {

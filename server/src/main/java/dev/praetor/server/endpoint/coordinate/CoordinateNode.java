@@ -3,9 +3,9 @@ package dev.praetor.server.endpoint.coordinate;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.coordinate.IndexedCoordinates;
 import dev.praetor.model.request.NodeSpecificRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.coordinate.ListNodeCoordinates;
@@ -20,10 +20,10 @@ public final class CoordinateNode implements ServiceMethod<NodeSpecificRequest, 
     }
 
     @Override
-    public Reply<RpcResponse<IndexedCoordinates>> call(NodeSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedCoordinates>> call(NodeSpecificRequest request, Permissions permissions) {
         return watches.read(
                 Read.row(new ListNodeCoordinates(request.node()), IndexedCoordinates::new)
-                        .allowedBy(rights),
+                        .allowedBy(permissions),
                 request.options());
     }
 }

@@ -7,8 +7,8 @@ import dev.praetor.consensus.Submission;
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.coordinate.CoordinateBatch;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.command.MessageType;
 import dev.praetor.state.coordinate.CoordinateTables;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.StateReader;
 import java.time.Duration;
@@ -37,11 +37,11 @@ public final class CoordinateUpdates {
     private final Consensus consensus;
     private final Timers timers;
     private final Duration period;
-    private final Map<Place, Coordinate> pending = new LinkedHashMap<>();
+    private final Map<NodeSegment, Coordinate> pending = new LinkedHashMap<>();
     private boolean scheduled;
     private long discarded;
 
-    private record Place(String node, String segment) {}
+    private record NodeSegment(String node, String segment) {}
 
     /**
      * @param period the delay between the first pending update and the write
@@ -59,7 +59,7 @@ public final class CoordinateUpdates {
 
     /** Queues a coordinate for the next write. */
     public void add(Coordinate coordinate) {
-        Place place = new Place(Names.lower(coordinate.node()), coordinate.segment());
+        NodeSegment place = new NodeSegment(Names.lower(coordinate.node()), coordinate.segment());
         boolean changed = isNew(coordinate);
         synchronized (this) {
             if (!changed) {
@@ -107,9 +107,9 @@ public final class CoordinateUpdates {
     }
 
     private static void log(Outcome<Submission> outcome) {
-        String fault = Submission.fault(outcome);
-        if (!fault.isEmpty()) {
-            LOG.atWarn().addKeyValue("error", fault).log("Batch update failed");
+        String error = Submission.error(outcome);
+        if (!error.isEmpty()) {
+            LOG.atWarn().addKeyValue("error", error).log("Batch update failed");
         }
     }
 }

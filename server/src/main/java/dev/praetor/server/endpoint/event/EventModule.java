@@ -1,10 +1,9 @@
 package dev.praetor.server.endpoint.event;
 
-import dev.praetor.server.leader.NewLeaderEvent;
+import dev.praetor.protocol.InternalMethods;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.server.route.InternalMethods;
 
 /** User events, and the event that announces a new leader. */
 public final class EventModule implements ServerModule {

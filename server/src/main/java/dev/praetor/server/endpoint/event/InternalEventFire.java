@@ -5,12 +5,12 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.event.EventFireRequest;
 import dev.praetor.model.event.EventFireResponse;
 import dev.praetor.model.request.QueryMetaCodec;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.events.EventBroadcast;
 import dev.praetor.server.events.EventNames;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 
 /** Broadcasts a user event to all agents in this datacenter. Does not require a leader (http-api.md row 94). */
 public final class InternalEventFire implements ServiceMethod<EventFireRequest, EventFireResponse> {
@@ -22,10 +22,10 @@ public final class InternalEventFire implements ServiceMethod<EventFireRequest, 
     }
 
     @Override
-    public Reply<RpcResponse<EventFireResponse>> call(EventFireRequest request, Permissions rights) {
+    public Reply<RpcResponse<EventFireResponse>> call(EventFireRequest request, Permissions permissions) {
         Bytes payload = request.payload();
         return broadcast
                 .send(EventNames.USER_EVENT + request.name(), payload == null ? new byte[0] : payload.array())
-                .map(sent -> Answers.own(new EventFireResponse(QueryMetaCodec.ZERO)));
+                .map(sent -> Responses.unshared(new EventFireResponse(QueryMetaCodec.ZERO)));
     }
 }

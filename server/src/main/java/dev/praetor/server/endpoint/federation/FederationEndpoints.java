@@ -11,18 +11,18 @@ import dev.praetor.model.federation.FederationStateRequest;
 import dev.praetor.model.federation.FederationStateResponse;
 import dev.praetor.model.federation.IndexedFederationStates;
 import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.AclFilters;
-import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
-import dev.praetor.state.command.MessageType;
 import dev.praetor.state.federation.FederationTables;
 import dev.praetor.state.federation.GetFederationState;
 import dev.praetor.state.federation.ListFederationStates;
+import dev.praetor.state.modules.MessageType;
 import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
@@ -65,46 +65,49 @@ final class FederationEndpoints {
         return proposals
                 .propose(
                         MessageType.FEDERATION_STATE,
-                        new FederationStateRequest(request.datacenter(), request.op(), dated, Answers.NO_TOKEN),
+                        new FederationStateRequest(request.datacenter(), request.op(), dated, Responses.NO_TOKEN),
                         "")
-                .map(_ -> Answers.own(true));
+                .map(_ -> Responses.unshared(true));
     }
 
-    Reply<RpcResponse<FederationStateResponse>> get(FederationStateQuery request, Permissions rights) {
+    Reply<RpcResponse<FederationStateResponse>> get(FederationStateQuery request, Permissions permissions) {
         return watches.read(
                 Read.row(new GetFederationState(request.datacenter()), FederationStateResponse::new)
-                        .allowedBy(rights),
+                        .allowedBy(permissions),
                 request.options());
     }
 
-    Reply<RpcResponse<IndexedFederationStates>> list(DCSpecificRequest request, Permissions rights) {
+    Reply<RpcResponse<IndexedFederationStates>> list(DCSpecificRequest request, Permissions permissions) {
         return watches.read(
                 Read.listing(new ListFederationStates(), IndexedFederationStates::new)
-                        .allowedBy(rights),
+                        .allowedBy(permissions),
                 request.options());
     }
 
-    Reply<RpcResponse<DatacenterIndexedCheckServiceNodes>> gateways(DCSpecificRequest request, Permissions rights) {
+    Reply<RpcResponse<DatacenterIndexedCheckServiceNodes>> gateways(
+            DCSpecificRequest request, Permissions permissions) {
         return watches.read(
                         Read.listing(new ListFederationStates(), IndexedFederationStates::new)
-                                .allowedBy(rights),
+                                .allowedBy(permissions),
                         request.options())
-                .map(answer -> Answers.own(seen(answer.value(), rights)));
+                .map(response -> Responses.unshared(visibleGateways(response.value(), permissions)));
     }
 
-    private static DatacenterIndexedCheckServiceNodes seen(IndexedFederationStates all, Permissions rights) {
+    private static DatacenterIndexedCheckServiceNodes visibleGateways(
+            IndexedFederationStates all, Permissions permissions) {
         TreeMap<String, List<CheckServiceNode>> gateways = new TreeMap<>();
         boolean hidden = false;
         for (FederationState state : all.states() == null ? List.<FederationState>of() : all.states()) {
             List<CheckServiceNode> own = state.meshGateways() == null ? List.of() : state.meshGateways();
             List<CheckServiceNode> visible =
-                    AclFilters.HEALTHY_INSTANCES.visible().apply(rights.authorizer(), own);
+                    AclFilters.HEALTHY_INSTANCES.visible().apply(permissions.authorizer(), own);
             hidden |= visible.size() < own.size();
             if (!visible.isEmpty()) {
                 gateways.put(state.datacenter(), visible);
             }
         }
-        return new DatacenterIndexedCheckServiceNodes(gateways, all.meta().filteredByAcls(hidden && rights.isNamed()));
+        return new DatacenterIndexedCheckServiceNodes(
+                gateways, all.meta().filteredByAcls(hidden && permissions.hasToken()));
     }
 
     /**

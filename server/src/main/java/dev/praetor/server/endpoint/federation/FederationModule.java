@@ -1,9 +1,9 @@
 package dev.praetor.server.endpoint.federation;
 
+import dev.praetor.protocol.FederationMethods;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.server.route.FederationMethods;
 
 /** Federation states. */
 public final class FederationModule implements ServerModule {

@@ -4,12 +4,12 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.HealthCheckSelectors;
 import dev.praetor.model.catalog.IndexedHealthChecks;
 import dev.praetor.model.request.NodeSpecificRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.ExpressionView;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListNodeChecks;
@@ -25,13 +25,13 @@ public final class HealthNodeChecks implements ServiceMethod<NodeSpecificRequest
     }
 
     @Override
-    public Reply<RpcResponse<IndexedHealthChecks>> call(NodeSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedHealthChecks>> call(NodeSpecificRequest request, Permissions permissions) {
         return watches.read(
                 Read.row(
                                 new ListNodeChecks(Scope.ofPeer(request.peerName()), request.node()),
                                 new ExpressionView<>(Filters.expression(request.options(), HealthCheckSelectors.ALL)),
                                 IndexedHealthChecks::new)
-                        .seenBy(rights, AclFilters.CHECKS),
+                        .seenBy(permissions, AclFilters.CHECKS),
                 request.options());
     }
 }

@@ -5,13 +5,13 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckSelectors;
 import dev.praetor.model.catalog.IndexedHealthChecks;
 import dev.praetor.model.request.ServiceSpecificRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.DistanceSorter;
 import dev.praetor.server.endpoint.ExpressionView;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListServiceChecks;
@@ -23,7 +23,7 @@ public final class HealthServiceChecks implements ServiceMethod<ServiceSpecificR
     private static final DistanceSorter.Rows<IndexedHealthChecks, HealthCheck> ROWS = new DistanceSorter.Rows<>(
             IndexedHealthChecks::healthChecks,
             HealthCheck::node,
-            (answer, sorted) -> new IndexedHealthChecks(sorted, answer.meta()));
+            (response, sorted) -> new IndexedHealthChecks(sorted, response.meta()));
 
     private final Watches watches;
     private final DistanceSorter nearest;
@@ -34,8 +34,8 @@ public final class HealthServiceChecks implements ServiceMethod<ServiceSpecificR
     }
 
     @Override
-    public Reply<RpcResponse<IndexedHealthChecks>> call(ServiceSpecificRequest request, Permissions rights) {
-        return nearest.first(
+    public Reply<RpcResponse<IndexedHealthChecks>> call(ServiceSpecificRequest request, Permissions permissions) {
+        return nearest.nearestFirst(
                 watches.read(
                         Read.listing(
                                         new ListServiceChecks(
@@ -45,8 +45,8 @@ public final class HealthServiceChecks implements ServiceMethod<ServiceSpecificR
                                         new ExpressionView<>(
                                                 Filters.expression(request.options(), HealthCheckSelectors.ALL)),
                                         IndexedHealthChecks::new)
-                                .seenBy(rights, AclFilters.CHECKS)
-                                .filteredByNodeMeta(rights, Filters.orEmpty(request.nodeMetaFilters())),
+                                .seenBy(permissions, AclFilters.CHECKS)
+                                .filteredByNodeMeta(permissions, Filters.orEmpty(request.nodeMetaFilters())),
                         request.options()),
                 request.source(),
                 ROWS);

@@ -8,14 +8,14 @@ import dev.praetor.model.catalog.CheckServiceNodeSelectors;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.ServiceSpecificRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.DistanceSorter;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.endpoint.ServiceFilter;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
@@ -30,7 +30,7 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
             new DistanceSorter.Rows<>(
                     IndexedCheckServiceNodes::nodes,
                     HealthServiceNodes::node,
-                    (answer, sorted) -> new IndexedCheckServiceNodes(sorted, answer.meta()));
+                    (response, sorted) -> new IndexedCheckServiceNodes(sorted, response.meta()));
 
     private final Watches watches;
     private final DistanceSorter nearest;
@@ -41,12 +41,12 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
     }
 
     @Override
-    public Reply<RpcResponse<IndexedCheckServiceNodes>> call(ServiceSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedCheckServiceNodes>> call(ServiceSpecificRequest request, Permissions permissions) {
         if (request.serviceName().isEmpty()) {
             return Reply.failed(new RpcException("Must provide service name"));
         }
         if ((request.connect() || request.ingress())
-                && !rights.allows(Resource.SERVICE, Access.READ, request.serviceName())) {
+                && !permissions.allows(Resource.SERVICE, Access.READ, request.serviceName())) {
             return Reply.failed(new RpcException("Permission denied"));
         }
         Matching matching = Matching.of(request);
@@ -57,10 +57,10 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
                                             Scope.ofPeer(request.peerName()), request.serviceName(), false),
                                     new NoGateways(),
                                     IndexedCheckServiceNodes::new)
-                            .allowedBy(rights),
+                            .allowedBy(permissions),
                     request.options());
         }
-        return nearest.first(
+        return nearest.nearestFirst(
                 watches.read(
                         Read.listing(
                                         new ListCheckServiceNodes(
@@ -69,7 +69,7 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
                                                 request.connect()),
                                         matching,
                                         IndexedCheckServiceNodes::new)
-                                .seenBy(rights, AclFilters.HEALTHY_INSTANCES),
+                                .seenBy(permissions, AclFilters.HEALTHY_INSTANCES),
                         request.options()),
                 request.source(),
                 ROWS);

@@ -10,14 +10,14 @@ import dev.praetor.model.config.rule.EntryException;
 import dev.praetor.model.config.rule.EntryRules;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.Unsigned;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
 import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.config.StoredNames;
-import dev.praetor.server.route.RpcException;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.command.MessageType;
 import dev.praetor.state.config.FindIntentions;
+import dev.praetor.state.modules.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,13 +51,13 @@ final class EntryWrites {
      * Changes a service's entry.
      *
      * @param withIds whether the intentions keep their legacy IDs; a write by name removes all of them
-     * @param rights checked against the stored name on every attempt
+     * @param permissions checked against the stored name on every attempt
      * @return fails with {@link RpcException} if the change is rejected
      */
-    Reply<Void> change(String destination, boolean withIds, Permissions rights, Change change) {
+    Reply<Void> change(String destination, boolean withIds, Permissions permissions, Change change) {
         StateSnapshot state = proposals.state();
         ServiceIntentionsConfigEntry present = FindIntentions.entry(state, destination);
-        if (!StoredNames.mayWrite(rights, Resource.INTENTION, destination, present, state)) {
+        if (!StoredNames.mayWrite(permissions, Resource.INTENTION, destination, present, state)) {
             throw new RpcException(IntentionPermissions.DENIED);
         }
         ServiceIntentionsConfigEntry next = change.of(present);
@@ -79,11 +79,11 @@ final class EntryWrites {
                                 "",
                                 operation,
                                 written.stored(written.hash(), new RaftIndex(0, index)),
-                                Answers.NO_TOKEN),
+                                Responses.NO_TOKEN),
                         "")
                 .then(applied -> Boolean.TRUE.equals(applied.result())
                         ? Reply.done()
-                        : change(destination, withIds, rights, change));
+                        : change(destination, withIds, permissions, change));
     }
 
     private static ServiceIntentionsConfigEntry checked(ServiceIntentionsConfigEntry entry, boolean withIds) {

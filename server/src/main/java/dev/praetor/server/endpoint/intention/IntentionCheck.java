@@ -10,11 +10,11 @@ import dev.praetor.model.intention.IntentionQueryCheck;
 import dev.praetor.model.intention.IntentionQueryCheckResponse;
 import dev.praetor.model.intention.IntentionQueryRequest;
 import dev.praetor.model.intention.Intentions;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.config.FindIntentions;
 import java.util.List;
 
@@ -36,7 +36,8 @@ public final class IntentionCheck implements ServiceMethod<IntentionQueryRequest
     }
 
     @Override
-    public Reply<RpcResponse<IntentionQueryCheckResponse>> call(IntentionQueryRequest request, Permissions rights) {
+    public Reply<RpcResponse<IntentionQueryCheckResponse>> call(
+            IntentionQueryRequest request, Permissions permissions) {
         IntentionQueryCheck check = request.check();
         if (check == null) {
             throw new RpcException("Check must be specified on args");
@@ -46,14 +47,15 @@ public final class IntentionCheck implements ServiceMethod<IntentionQueryRequest
         if (!check.sourceType().equals(Intention.CONSUL)) {
             throw new RpcException("unsupported SourceType: " + GoQuote.quote(check.sourceType()));
         }
-        rights.require(Resource.SERVICE, Access.READ, check.destinationName());
+        permissions.require(Resource.SERVICE, Access.READ, check.destinationName());
         Reply<Void> confirmed = request.options().requireConsistent() ? consensus.readIndex() : Reply.done();
-        return confirmed.map(_ -> Answers.own(new IntentionQueryCheckResponse(allows(check, rights))));
+        return confirmed.map(_ -> Responses.unshared(new IntentionQueryCheckResponse(allows(check, permissions))));
     }
 
-    private boolean allows(IntentionQueryCheck check, Permissions rights) {
+    private boolean allows(IntentionQueryCheck check, Permissions permissions) {
         List<Intention> intentions = FindIntentions.toDestination(consensus.snapshot(), check.destinationName());
-        IntentionPermissions.requireStoredDestination(rights, Resource.SERVICE, check.destinationName(), intentions);
+        IntentionPermissions.requireStoredDestination(
+                permissions, Resource.SERVICE, check.destinationName(), intentions);
         return Intentions.allow(intentions, check.sourceName(), byDefault);
     }
 }

@@ -7,12 +7,12 @@ import dev.praetor.model.intention.IntentionQueryExact;
 import dev.praetor.model.intention.IntentionQueryRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.config.GetIntention;
@@ -34,7 +34,7 @@ public final class IntentionGet implements ServiceMethod<IntentionQueryRequest, 
     }
 
     @Override
-    public Reply<RpcResponse<IndexedIntentions>> call(IntentionQueryRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedIntentions>> call(IntentionQueryRequest request, Permissions permissions) {
         IntentionQueryExact names = request.intentionId().isEmpty() ? request.exact() : null;
         if (names != null) {
             Namespaces.require("SourceNS", names.sourceNamespace());
@@ -45,28 +45,28 @@ public final class IntentionGet implements ServiceMethod<IntentionQueryRequest, 
                 new GetIntention(request.intentionId(), names),
                 (intention, meta) -> new IndexedIntentions(
                         intention == null ? null : List.of(intention), IndexedIntentions.FROM_ENTRIES, meta));
-        return watches.read(read.allowedBy(rights), exists ? request.options() : atOnce(request.options()))
-                .map(answer -> Answers.own(seen(answer.value(), rights)));
+        return watches.read(read.allowedBy(permissions), exists ? request.options() : nonBlocking(request.options()))
+                .map(response -> Responses.unshared(requireVisible(response.value(), permissions)));
     }
 
     private static @Nullable Intention find(StateReader state, String id, @Nullable IntentionQueryExact names) {
         if (names != null) {
-            return Lookup.between(state, names);
+            return IntentionLookup.between(state, names);
         }
-        return id.isEmpty() ? null : Lookup.byId(state, id);
+        return id.isEmpty() ? null : IntentionLookup.byId(state, id);
     }
 
     /** A query for a missing intention does not block. */
-    private static QueryOptions atOnce(QueryOptions options) {
+    private static QueryOptions nonBlocking(QueryOptions options) {
         return QueryOptionsBuilder.from(options).minQueryIndex(0).build();
     }
 
-    private static IndexedIntentions seen(IndexedIntentions found, Permissions rights) {
+    private static IndexedIntentions requireVisible(IndexedIntentions found, Permissions permissions) {
         if (found.intentions() == null) {
             throw new RpcException(NOT_FOUND);
         }
         if (!IntentionPermissions.mayRead(
-                rights.authorizer(), found.intentions().getFirst())) {
+                permissions.authorizer(), found.intentions().getFirst())) {
             throw new RpcException(IntentionPermissions.DENIED);
         }
         return found;

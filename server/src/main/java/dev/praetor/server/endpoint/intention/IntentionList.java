@@ -6,10 +6,10 @@ import dev.praetor.model.intention.IndexedIntentions;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionListRequest;
 import dev.praetor.model.intention.IntentionSelectors;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
@@ -26,7 +26,7 @@ public final class IntentionList implements ServiceMethod<IntentionListRequest, 
     }
 
     @Override
-    public Reply<RpcResponse<IndexedIntentions>> call(IntentionListRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedIntentions>> call(IntentionListRequest request, Permissions permissions) {
         return watches.read(
                 Read.listing(
                                 new ListIntentions(),
@@ -35,7 +35,7 @@ public final class IntentionList implements ServiceMethod<IntentionListRequest, 
                                         request.legacy()),
                                 (intentions, meta) ->
                                         new IndexedIntentions(intentions, IndexedIntentions.FROM_ENTRIES, meta))
-                        .seenBy(rights, IntentionPermissions.VISIBLE),
+                        .seenBy(permissions, IntentionPermissions.VISIBLE),
                 request.options());
     }
 

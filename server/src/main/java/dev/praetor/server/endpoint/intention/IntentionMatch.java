@@ -9,10 +9,10 @@ import dev.praetor.model.intention.IntentionMatchEntry;
 import dev.praetor.model.intention.IntentionQueryMatch;
 import dev.praetor.model.intention.IntentionQueryRequest;
 import dev.praetor.model.intention.MatchLimits;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.config.MatchIntentions;
@@ -33,7 +33,7 @@ public final class IntentionMatch implements ServiceMethod<IntentionQueryRequest
     }
 
     @Override
-    public Reply<RpcResponse<IndexedIntentionMatches>> call(IntentionQueryRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedIntentionMatches>> call(IntentionQueryRequest request, Permissions permissions) {
         IntentionQueryMatch match = request.match();
         if (match == null || match.entries() == null) {
             throw new RpcException("Match must be specified on args");
@@ -49,32 +49,35 @@ public final class IntentionMatch implements ServiceMethod<IntentionQueryRequest
             throw new RpcException(violation);
         }
         // An empty name matches the wildcard intentions, so it needs permission too.
-        names.forEach(name -> rights.require(Resource.INTENTION, Access.READ, name));
+        names.forEach(name -> permissions.require(Resource.INTENTION, Access.READ, name));
         boolean bySource = isBySource(match.type());
         return watches.read(
                         Read.listing(
                                         new MatchIntentions(bySource, names),
                                         (matches, meta) -> new IndexedIntentionMatches(
                                                 matches.tooLarge() ? null : orNone(matches.lists()), meta))
-                                .allowedBy(rights),
+                                .allowedBy(permissions),
                         request.options())
-                .map(answer -> checked(answer, bySource, names, rights));
+                .map(response -> checked(response, bySource, names, permissions));
     }
 
     /** Runs on the result, since a blocking query may find an entry that did not exist when it began. */
     private static RpcResponse<IndexedIntentionMatches> checked(
-            RpcResponse<IndexedIntentionMatches> answer, boolean bySource, List<String> names, Permissions rights) {
-        List<@Nullable List<Intention>> matches = answer.value().matches();
+            RpcResponse<IndexedIntentionMatches> response,
+            boolean bySource,
+            List<String> names,
+            Permissions permissions) {
+        List<@Nullable List<Intention>> matches = response.value().matches();
         if (matches == null) {
             throw new RpcException(MatchLimits.RESULT_TOO_LARGE);
         }
         if (!bySource) {
             for (int place = 0; place < names.size(); place++) {
                 IntentionPermissions.requireStoredDestination(
-                        rights, Resource.INTENTION, names.get(place), matches.get(place));
+                        permissions, Resource.INTENTION, names.get(place), matches.get(place));
             }
         }
-        return answer;
+        return response;
     }
 
     private static boolean isBySource(String type) {

@@ -1,11 +1,11 @@
 package dev.praetor.server.endpoint.intention;
 
+import dev.praetor.protocol.IntentionMethods;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.server.route.IntentionMethods;
 import dev.praetor.server.watch.Watches;
 import java.util.UUID;
 
@@ -21,8 +21,9 @@ public final class IntentionModule implements ServerModule {
         registry.method(
                 IntentionMethods.APPLY,
                 new IntentionApply(
-                        new ByNames(writes),
-                        new ById(proposals, writes, () -> UUID.randomUUID().toString(), context.clock())));
+                        new WritesByName(writes),
+                        new WritesById(
+                                proposals, writes, () -> UUID.randomUUID().toString(), context.clock())));
         registry.method(IntentionMethods.GET, new IntentionGet(watches, proposals));
         registry.method(IntentionMethods.LIST, new IntentionList(watches));
         registry.method(IntentionMethods.MATCH, new IntentionMatch(watches));

@@ -5,10 +5,10 @@ import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.Intentions;
-import dev.praetor.server.auth.AclFilter;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.server.watch.AclFilter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,20 +21,20 @@ final class IntentionPermissions {
     /** Filters out the intentions that the caller cannot read. */
     static final AclFilter<List<Intention>> VISIBLE = new AclFilter<>(
             List.of(Resource.INTENTION),
-            (rights, intentions) -> Filters.keep(intentions, intention -> mayRead(rights, intention)));
+            (permissions, intentions) -> Filters.keep(intentions, intention -> mayRead(permissions, intention)));
 
     private IntentionPermissions() {}
 
     /**
      * Read access to the intentions of either the source or the destination is enough. A peered source does not count.
      */
-    static boolean mayRead(Authorizer rights, Intention intention) {
-        return intention.sourcePeer().isEmpty() && mayRead(rights, intention.sourceName())
-                || mayRead(rights, intention.destinationName());
+    static boolean mayRead(Authorizer permissions, Intention intention) {
+        return intention.sourcePeer().isEmpty() && mayRead(permissions, intention.sourceName())
+                || mayRead(permissions, intention.destinationName());
     }
 
-    private static boolean mayRead(Authorizer rights, String service) {
-        return !service.isEmpty() && rights.allows(Resource.INTENTION, Access.READ, service);
+    private static boolean mayRead(Authorizer permissions, String service) {
+        return !service.isEmpty() && permissions.allows(Resource.INTENTION, Access.READ, service);
     }
 
     /**
@@ -46,21 +46,21 @@ final class IntentionPermissions {
      * @throws RpcException if the token lacks it
      */
     static void requireStoredDestination(
-            Permissions rights, Resource resource, String requested, @Nullable List<Intention> found) {
+            Permissions permissions, Resource resource, String requested, @Nullable List<Intention> found) {
         if (found == null || found.isEmpty()) {
             return;
         }
         String stored = found.getFirst().destinationName();
-        if (!stored.equals(Intentions.ALL) && !rights.allows(resource, Access.READ, stored)) {
-            throw rights.refusal(resource, Access.READ, requested);
+        if (!stored.equals(Intentions.ALL) && !permissions.allows(resource, Access.READ, stored)) {
+            throw permissions.denied(resource, Access.READ, requested);
         }
     }
 
     /**
      * @throws RpcException if the token cannot write the destination's intentions, or the destination is empty
      */
-    static void requireWrite(Permissions rights, String destination) {
-        if (destination.isEmpty() || !rights.allows(Resource.INTENTION, Access.WRITE, destination)) {
+    static void requireWrite(Permissions permissions, String destination) {
+        if (destination.isEmpty() || !permissions.allows(Resource.INTENTION, Access.WRITE, destination)) {
             throw new RpcException(DENIED);
         }
     }

@@ -2,7 +2,7 @@ package dev.praetor.server.endpoint.intention;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.intention.Intention;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 
 /** Rejects namespaces and partitions, which are Consul Enterprise features. An empty name means the default. */
 final class Namespaces {

@@ -4,9 +4,9 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.CatalogSummary;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.SummarizeCatalog;
@@ -21,7 +21,7 @@ public final class InternalCatalogOverview implements ServiceMethod<DCSpecificRe
     }
 
     @Override
-    public Reply<RpcResponse<CatalogSummary>> call(DCSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<CatalogSummary>> call(DCSpecificRequest request, Permissions permissions) {
         return watches.read(
                 Read.listing(new SummarizeCatalog(), (summary, meta) -> summary),
                 QueryOptionsBuilder.from(request.options()).minQueryIndex(0).build());

@@ -3,10 +3,10 @@ package dev.praetor.server.endpoint.internal;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.IndexedServiceList;
 import dev.praetor.model.request.ServiceDumpRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListServiceInstances;
@@ -28,7 +28,7 @@ public final class InternalExportedServicesForPeer implements ServiceMethod<Serv
     }
 
     @Override
-    public Reply<RpcResponse<IndexedServiceList>> call(ServiceDumpRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedServiceList>> call(ServiceDumpRequest request, Permissions permissions) {
         if (request.peerName().isEmpty()) {
             return Reply.failed(new RpcException("must provide PeerName"));
         }

@@ -4,12 +4,12 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.IndexedNodeDump;
 import dev.praetor.model.catalog.NodeInfoSelectors;
 import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.ExpressionView;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListNodeInfos;
@@ -25,13 +25,13 @@ public final class InternalNodeDump implements ServiceMethod<DCSpecificRequest, 
     }
 
     @Override
-    public Reply<RpcResponse<IndexedNodeDump>> call(DCSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedNodeDump>> call(DCSpecificRequest request, Permissions permissions) {
         return watches.read(
                 Read.listing(
                                 new ListNodeInfos(Scope.ofPeer(request.peerName())),
                                 new ExpressionView<>(Filters.expression(request.options(), NodeInfoSelectors.ALL)),
                                 (nodes, meta) -> new IndexedNodeDump(null, nodes, meta))
-                        .seenBy(rights, AclFilters.NODES_WITH_SERVICES),
+                        .seenBy(permissions, AclFilters.NODES_WITH_SERVICES),
                 request.options());
     }
 }

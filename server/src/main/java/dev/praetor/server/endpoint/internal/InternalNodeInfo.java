@@ -3,10 +3,10 @@ package dev.praetor.server.endpoint.internal;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.IndexedNodeDump;
 import dev.praetor.model.request.NodeSpecificRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.GetNodeInfo;
@@ -23,13 +23,13 @@ public final class InternalNodeInfo implements ServiceMethod<NodeSpecificRequest
     }
 
     @Override
-    public Reply<RpcResponse<IndexedNodeDump>> call(NodeSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedNodeDump>> call(NodeSpecificRequest request, Permissions permissions) {
         return watches.read(
                 Read.row(
                                 new GetNodeInfo(Scope.ofPeer(request.peerName()), request.node()),
                                 (node, meta) ->
                                         new IndexedNodeDump(null, node == null ? List.of() : List.of(node), meta))
-                        .seenBy(rights, AclFilters.NODE),
+                        .seenBy(permissions, AclFilters.NODE),
                 request.options());
     }
 }

@@ -6,11 +6,11 @@ import dev.praetor.model.catalog.CheckServiceNodeSelectors;
 import dev.praetor.model.catalog.IndexedNodesWithGateways;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.ServiceDumpRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Filters;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
@@ -31,7 +31,7 @@ public final class InternalServiceDump implements ServiceMethod<ServiceDumpReque
     }
 
     @Override
-    public Reply<RpcResponse<IndexedNodesWithGateways>> call(ServiceDumpRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedNodesWithGateways>> call(ServiceDumpRequest request, Permissions permissions) {
         return watches.read(
                 Read.listing(
                                 new ListAllCheckServiceNodes(Scope.ofPeer(request.peerName())),
@@ -40,7 +40,7 @@ public final class InternalServiceDump implements ServiceMethod<ServiceDumpReque
                                         request.useServiceKind() ? request.serviceKind() : "",
                                         Filters.expression(request.options(), CheckServiceNodeSelectors.ALL)),
                                 (instances, meta) -> new IndexedNodesWithGateways(null, instances, null, meta))
-                        .seenBy(rights, AclFilters.HEALTHY_INSTANCES),
+                        .seenBy(permissions, AclFilters.HEALTHY_INSTANCES),
                 request.options());
     }
 

@@ -8,14 +8,14 @@ import dev.praetor.model.operator.KeyringRequestBuilder;
 import dev.praetor.model.operator.KeyringResponse;
 import dev.praetor.model.operator.KeyringResponses;
 import dev.praetor.model.request.QueryMetaCodec;
-import dev.praetor.server.Pools;
+import dev.praetor.protocol.InternalMethods;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.cluster.Pools;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.route.DatacenterCalls;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,7 +39,7 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
     }
 
     @Override
-    public Reply<RpcResponse<KeyringResponses>> call(KeyringRequest request, Permissions rights) {
+    public Reply<RpcResponse<KeyringResponses>> call(KeyringRequest request, Permissions permissions) {
         if (request.localOnly() && !request.operation().equals("list")) {
             return Reply.failed(new RpcException(
                     "argument error: LocalOnly can only be used for List operations, got " + request.operation()));
@@ -49,15 +49,15 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
             return local(request, List.of());
         }
         return run(wan, request)
-                .then(answer -> local(request, List.of(response(answer, true))))
-                .then(here -> everywhere(request, here.value()));
+                .then(response -> local(request, List.of(response(response, true))))
+                .then(here -> inAllDatacenters(request, here.value()));
     }
 
     private Reply<RpcResponse<KeyringResponses>> local(KeyringRequest request, List<KeyringResponse> before) {
-        return run(pools.lan(), request).map(answer -> {
+        return run(pools.lan(), request).map(response -> {
             List<KeyringResponse> all = new ArrayList<>(before);
-            all.add(response(answer, false));
-            return Answers.own(new KeyringResponses(all, QueryMetaCodec.ZERO));
+            all.add(response(response, false));
+            return Responses.unshared(new KeyringResponses(all, QueryMetaCodec.ZERO));
         });
     }
 
@@ -65,29 +65,29 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
      * Calls the other datacenters in parallel. If one does not respond the request fails, although the others have
      * applied the operation.
      */
-    private Reply<RpcResponse<KeyringResponses>> everywhere(KeyringRequest request, KeyringResponses here) {
-        List<Reply<RpcResponse<KeyringResponses>>> asked = others.names().stream()
+    private Reply<RpcResponse<KeyringResponses>> inAllDatacenters(KeyringRequest request, KeyringResponses here) {
+        List<Reply<RpcResponse<KeyringResponses>>> requested = others.names().stream()
                 .map(name -> others.call(
                         name,
-                        Methods.INTERNAL_KEYRING_OPERATION,
+                        InternalMethods.KEYRING_OPERATION,
                         KeyringRequestBuilder.from(request)
                                 .datacenter(name)
                                 .forwarded(true)
                                 .build()))
                 .toList();
         Reply<List<KeyringResponse>> all = Reply.of(responsesOf(here));
-        for (Reply<RpcResponse<KeyringResponses>> next : asked) {
-            all = all.then(before -> next.map(answer -> {
+        for (Reply<RpcResponse<KeyringResponses>> next : requested) {
+            all = all.then(before -> next.map(response -> {
                 List<KeyringResponse> longer = new ArrayList<>(before);
-                longer.addAll(responsesOf(answer.value()));
+                longer.addAll(responsesOf(response.value()));
                 return longer;
             }));
         }
-        return all.map(responses -> Answers.own(new KeyringResponses(responses, QueryMetaCodec.ZERO)));
+        return all.map(responses -> Responses.unshared(new KeyringResponses(responses, QueryMetaCodec.ZERO)));
     }
 
-    private static List<KeyringResponse> responsesOf(KeyringResponses answer) {
-        return answer.responses() == null ? List.of() : answer.responses();
+    private static List<KeyringResponse> responsesOf(KeyringResponses response) {
+        return response.responses() == null ? List.of() : response.responses();
     }
 
     private static Reply<KeyringResult> run(Pool pool, KeyringRequest request) {
@@ -101,16 +101,16 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
         };
     }
 
-    private KeyringResponse response(KeyringResult answer, boolean wan) {
+    private KeyringResponse response(KeyringResult response, boolean wan) {
         return new KeyringResponse(
                 wan,
                 datacenter,
                 "",
-                answer.messages(),
-                answer.keys(),
-                answer.primaryKeys(),
-                answer.members(),
-                answer.error(),
+                response.messages(),
+                response.keys(),
+                response.primaryKeys(),
+                response.members(),
+                response.error(),
                 "");
     }
 }

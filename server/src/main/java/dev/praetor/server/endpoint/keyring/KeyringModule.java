@@ -1,9 +1,9 @@
 package dev.praetor.server.endpoint.keyring;
 
+import dev.praetor.protocol.InternalMethods;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.server.route.InternalMethods;
 
 /** The gossip encryption keyring. */
 public final class KeyringModule implements ServerModule {

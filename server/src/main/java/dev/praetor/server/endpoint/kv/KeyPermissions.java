@@ -15,18 +15,18 @@ public final class KeyPermissions {
      * instead.
      *
      * @param operation a KV or transaction verb, such as {@code cas}
-     * @throws dev.praetor.server.route.RpcException if access is denied
+     * @throws dev.praetor.protocol.RpcException if access is denied
      */
-    public static void requireChange(Permissions rights, String operation, Bytes key) {
+    public static void requireChange(Permissions permissions, String operation, Bytes key) {
         switch (operation) {
             case "get", "get-tree", "get-or-empty" -> {}
-            case "check-session", "check-index" -> rights.require(Access.READ, key);
+            case "check-session", "check-index" -> permissions.require(Access.READ, key);
             case "delete-tree" -> {
-                if (!rights.authorizer().allowsKeyTree(key.array())) {
-                    throw rights.refusal(Resource.KEY, Access.WRITE, key.toString());
+                if (!permissions.authorizer().allowsKeyTree(key.array())) {
+                    throw permissions.denied(Resource.KEY, Access.WRITE, key.toString());
                 }
             }
-            default -> rights.require(Access.WRITE, key);
+            default -> permissions.require(Access.WRITE, key);
         }
     }
 }

@@ -1,16 +1,14 @@
 package dev.praetor.server.endpoint.kv;
 
 import dev.praetor.consensus.Consensus;
-import dev.praetor.server.ServerSettings;
+import dev.praetor.protocol.KvMethods;
 import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.leader.DeletionMark;
-import dev.praetor.server.leader.TombstoneReaper;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.server.route.KvMethods;
+import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.kv.Tombstones;
 
@@ -53,7 +51,7 @@ public final class KvModule implements ServerModule {
                         context.datacenter(),
                         consensus,
                         deletions,
-                        context.tools().duties(),
+                        context.tools().leaderObserver(),
                         context.clock(),
                         context.timers(),
                         executor,

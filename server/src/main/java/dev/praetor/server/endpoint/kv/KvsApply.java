@@ -1,15 +1,15 @@
 package dev.praetor.server.endpoint.kv;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.request.KVSRequest;
+import dev.praetor.model.kv.KVSRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.server.endpoint.Responses;
+import dev.praetor.state.modules.MessageType;
 
 /**
  * Writes or deletes a key, or deletes a tree. Returns whether a conditional operation succeeded; a plain set or delete
@@ -30,18 +30,18 @@ public final class KvsApply implements ServiceMethod<KVSRequest, Boolean> {
     }
 
     @Override
-    public Reply<RpcResponse<Boolean>> call(KVSRequest request, Permissions rights) {
+    public Reply<RpcResponse<Boolean>> call(KVSRequest request, Permissions permissions) {
         if (request.dirEnt().key().isEmpty() && !request.op().equals(DELETE_TREE)) {
             return Reply.failed(new RpcException("Must provide key"));
         }
-        KeyPermissions.requireChange(rights, request.op(), request.dirEnt().key());
+        KeyPermissions.requireChange(permissions, request.op(), request.dirEnt().key());
         if (request.op().equals(LOCK)
                 && lockDelays.remaining(request.dirEnt().key()).isPositive()) {
-            return Reply.of(Answers.own(false));
+            return Reply.of(Responses.unshared(false));
         }
-        KVSRequest logged = new KVSRequest(request.datacenter(), request.op(), request.dirEnt(), Answers.NO_TOKEN);
+        KVSRequest logged = new KVSRequest(request.datacenter(), request.op(), request.dirEnt(), Responses.NO_TOKEN);
         return proposals
                 .propose(MessageType.KVS, logged, "raft apply failed: ")
-                .map(applied -> Answers.own(applied.result() instanceof Boolean done && done));
+                .map(applied -> Responses.unshared(applied.result() instanceof Boolean done && done));
     }
 }

@@ -4,9 +4,9 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.request.KeyRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.kv.GetKey;
@@ -22,10 +22,10 @@ public final class KvsGet implements ServiceMethod<KeyRequest, IndexedDirEntries
     }
 
     @Override
-    public Reply<RpcResponse<IndexedDirEntries>> call(KeyRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedDirEntries>> call(KeyRequest request, Permissions permissions) {
         Read<DirEntry, DirEntry, IndexedDirEntries> read = Read.row(
                 new GetKey(request.key()),
                 (entry, meta) -> new IndexedDirEntries(entry == null ? null : List.of(entry), meta));
-        return watches.read(read.allowedBy(rights), request.options());
+        return watches.read(read.allowedBy(permissions), request.options());
     }
 }

@@ -5,10 +5,10 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.request.KeyRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.kv.ListEntries;
@@ -30,13 +30,13 @@ public final class KvsList implements ServiceMethod<KeyRequest, IndexedDirEntrie
     }
 
     @Override
-    public Reply<RpcResponse<IndexedDirEntries>> call(KeyRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedDirEntries>> call(KeyRequest request, Permissions permissions) {
         if (keyList) {
-            rights.require(Access.LIST, request.key());
+            permissions.require(Access.LIST, request.key());
         }
         return watches.read(
                 Read.listing(ListEntries.in(consensus.snapshot(), request.key()), IndexedDirEntries::new)
-                        .seenBy(rights, AclFilters.KEYS),
+                        .seenBy(permissions, AclFilters.KEYS),
                 request.options());
     }
 }

@@ -8,10 +8,10 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.IndexedKeyList;
 import dev.praetor.model.request.KeyListRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
@@ -37,19 +37,19 @@ public final class KvsListKeys implements ServiceMethod<KeyListRequest, IndexedK
     }
 
     @Override
-    public Reply<RpcResponse<IndexedKeyList>> call(KeyListRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedKeyList>> call(KeyListRequest request, Permissions permissions) {
         if (keyList) {
-            rights.require(Access.LIST, request.prefix());
+            permissions.require(Access.LIST, request.prefix());
         }
         StateSnapshot state = consensus.snapshot();
-        Read<?, List<Bytes>, IndexedKeyList> read = rights.authorizer().allowsAll(Resource.KEY, Access.READ)
+        Read<?, List<Bytes>, IndexedKeyList> read = permissions.authorizer().allowsAll(Resource.KEY, Access.READ)
                 ? Read.listing(ListKeyNames.in(state, request.prefix(), request.separator()), IndexedKeyList::new)
-                        .allowedBy(rights)
+                        .allowedBy(permissions)
                 : Read.listing(
                                 ListEntries.in(state, request.prefix()),
                                 new Grouped(request.prefix(), request.separator()),
                                 IndexedKeyList::new)
-                        .seenBy(rights, AclFilters.KEYS);
+                        .seenBy(permissions, AclFilters.KEYS);
         return watches.read(read, request.options());
     }
 

@@ -2,12 +2,12 @@ package dev.praetor.server.endpoint.operator;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.operator.AutopilotSetConfigRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.server.endpoint.Responses;
+import dev.praetor.state.modules.MessageType;
 
 /**
  * Replaces the autopilot configuration. With check-and-set, returns whether it succeeded; otherwise returns false
@@ -17,11 +17,11 @@ public record OperatorAutopilotSetConfiguration(Proposals proposals)
         implements ServiceMethod<AutopilotSetConfigRequest, Boolean> {
 
     @Override
-    public Reply<RpcResponse<Boolean>> call(AutopilotSetConfigRequest request, Permissions rights) {
-        AutopilotSetConfigRequest logged =
-                new AutopilotSetConfigRequest(request.datacenter(), request.config(), request.cas(), Answers.NO_TOKEN);
+    public Reply<RpcResponse<Boolean>> call(AutopilotSetConfigRequest request, Permissions permissions) {
+        AutopilotSetConfigRequest logged = new AutopilotSetConfigRequest(
+                request.datacenter(), request.config(), request.cas(), Responses.NO_TOKEN);
         return proposals
                 .propose(MessageType.AUTOPILOT, logged, "raft apply failed: ")
-                .map(applied -> Answers.own(applied.result() instanceof Boolean done && done));
+                .map(applied -> Responses.unshared(applied.result() instanceof Boolean done && done));
     }
 }

@@ -9,13 +9,13 @@ import dev.praetor.model.operator.AutopilotServerStats;
 import dev.praetor.model.operator.AutopilotState;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.wire.GoTime;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.autopilot.Autopilot;
 import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.autopilot.KnownServer;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -23,14 +23,14 @@ import java.util.TreeMap;
 public record OperatorAutopilotState(Autopilot autopilot) implements ServiceMethod<DCSpecificRequest, AutopilotState> {
 
     @Override
-    public Reply<RpcResponse<AutopilotState>> call(DCSpecificRequest request, Permissions rights) {
-        return autopilot.lookNow().map(this::answer);
+    public Reply<RpcResponse<AutopilotState>> call(DCSpecificRequest request, Permissions permissions) {
+        return autopilot.pollNow().map(this::toResponse);
     }
 
-    private RpcResponse<AutopilotState> answer(AutopilotOverview overview) {
+    private RpcResponse<AutopilotState> toResponse(AutopilotOverview overview) {
         Map<String, AutopilotServerState> servers = new TreeMap<>();
         overview.servers().forEach((id, server) -> servers.put(id, state(server, autopilot.meta(server.known()))));
-        return Answers.own(new AutopilotState(
+        return Responses.unshared(new AutopilotState(
                 overview.healthy(),
                 overview.failureTolerance(),
                 servers,

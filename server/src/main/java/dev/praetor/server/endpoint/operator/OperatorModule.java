@@ -1,15 +1,15 @@
 package dev.praetor.server.endpoint.operator;
 
 import dev.praetor.consensus.Consensus;
-import dev.praetor.server.ServerLinks;
+import dev.praetor.protocol.OperatorMethods;
 import dev.praetor.server.autopilot.Autopilot;
 import dev.praetor.server.autopilot.ServerDirectory;
 import dev.praetor.server.autopilot.StatsSource;
-import dev.praetor.server.members.ForcedLeave;
+import dev.praetor.server.cluster.ServerLinks;
+import dev.praetor.server.members.ForceLeave;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.server.route.OperatorMethods;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ public final class OperatorModule implements ServerModule {
     public void register(ModuleRegistry registry, ServerContext context) {
         Consensus consensus = context.consensus();
         autopilot = registry.leaderTask("autopilot", executor -> createAutopilot(context, executor));
-        registry.onStart(autopilot::begin);
+        registry.onStart(autopilot::startPolling);
         registry.beforeRaftStops(autopilot::close);
         registry.method(
                 OperatorMethods.RAFT_GET_CONFIGURATION,
@@ -51,7 +51,7 @@ public final class OperatorModule implements ServerModule {
 
     private static Autopilot createAutopilot(ServerContext context, Executor executor) {
         ServerLinks links = context.tools().links();
-        ForcedLeave forcedLeave = new ForcedLeave(context.pools(), context.datacenter());
+        ForceLeave forcedLeave = new ForceLeave(context.pools(), context.datacenter());
         return new Autopilot(
                 context.datacenter(),
                 context.settings().nodeId(),
@@ -60,9 +60,9 @@ public final class OperatorModule implements ServerModule {
                         context.pools().lan(),
                         context.consensus(),
                         context.datacenter(),
-                        context.tools().rule()),
-                links == null ? StatsSource.nobody() : StatsSource.over(links).withFeatures(context.features()),
-                name -> forcedLeave.everywhere(name, false).whenDone(_ -> {}),
+                        context.tools().serverRule()),
+                links == null ? StatsSource.noPeers() : StatsSource.over(links).withFeatures(context.features()),
+                name -> forcedLeave.inBothPools(name, false).whenDone(_ -> {}),
                 context.settings().autopilot(),
                 context.clock(),
                 context.timers(),

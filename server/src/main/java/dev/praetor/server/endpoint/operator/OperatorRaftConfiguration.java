@@ -6,12 +6,12 @@ import dev.praetor.consensus.Member;
 import dev.praetor.model.operator.RaftConfigurationResponse;
 import dev.praetor.model.operator.RaftServer;
 import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.autopilot.Autopilot;
 import dev.praetor.server.autopilot.AutopilotOverview;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -35,14 +35,14 @@ public final class OperatorRaftConfiguration implements ServiceMethod<DCSpecific
     }
 
     @Override
-    public Reply<RpcResponse<RaftConfigurationResponse>> call(DCSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<RaftConfigurationResponse>> call(DCSpecificRequest request, Permissions permissions) {
         String leader = consensus.leadership().leaderId();
         long lastIndex = consensus.stats().lastLogIndex();
         AutopilotOverview overview = autopilot.overview();
         List<RaftServer> servers = consensus.members().stream()
                 .map(member -> server(member, member.id().equals(leader), lastIndex(member, overview, lastIndex)))
                 .toList();
-        return Reply.of(Answers.own(new RaftConfigurationResponse(servers, 0)));
+        return Reply.of(Responses.unshared(new RaftConfigurationResponse(servers, 0)));
     }
 
     /** Returns the index that the server last reported, or the local index if it has not reported one. */

@@ -5,12 +5,12 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.model.operator.RaftRemovePeerRequest;
+import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Nothing;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,18 +21,18 @@ public final class OperatorRaftRemovePeer implements ServiceMethod<RaftRemovePee
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.operator");
 
     private final Consensus consensus;
-    private final String by;
-    private final Function<RaftRemovePeerRequest, String> wanted;
+    private final String fieldName;
+    private final Function<RaftRemovePeerRequest, String> field;
     private final Function<Member, String> property;
 
     private OperatorRaftRemovePeer(
             Consensus consensus,
-            String by,
-            Function<RaftRemovePeerRequest, String> wanted,
+            String fieldName,
+            Function<RaftRemovePeerRequest, String> field,
             Function<Member, String> property) {
         this.consensus = consensus;
-        this.by = by;
-        this.wanted = wanted;
+        this.fieldName = fieldName;
+        this.field = field;
         this.property = property;
     }
 
@@ -45,8 +45,8 @@ public final class OperatorRaftRemovePeer implements ServiceMethod<RaftRemovePee
     }
 
     @Override
-    public Reply<RpcResponse<Nothing>> call(RaftRemovePeerRequest request, Permissions rights) {
-        String value = wanted.apply(request);
+    public Reply<RpcResponse<Nothing>> call(RaftRemovePeerRequest request, Permissions permissions) {
+        String value = field.apply(request);
         Member found = null;
         long others = 0;
         for (Member member : consensus.members()) {
@@ -57,15 +57,15 @@ public final class OperatorRaftRemovePeer implements ServiceMethod<RaftRemovePee
             }
         }
         if (found == null) {
-            return Reply.failed(
-                    new RpcException(by + " " + GoQuote.quote(value) + " was not found in the Raft configuration"));
+            return Reply.failed(new RpcException(
+                    fieldName + " " + GoQuote.quote(value) + " was not found in the Raft configuration"));
         }
         if (others == 0) {
             return Reply.failed(new RpcException("need at least one voter in configuration: {[]}"));
         }
         return consensus.removeMember(found.id()).map(removed -> {
-            LOG.atWarn().addKeyValue(by, value).log("Removed Raft peer");
-            return Answers.own(Nothing.INSTANCE);
+            LOG.atWarn().addKeyValue(fieldName, value).log("Removed Raft peer");
+            return Responses.unshared(Nothing.INSTANCE);
         });
     }
 }

@@ -5,12 +5,12 @@ import dev.praetor.model.operator.AutopilotHealthReply;
 import dev.praetor.model.operator.AutopilotServerHealth;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.wire.GoTime;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.autopilot.Autopilot;
 import dev.praetor.server.autopilot.AutopilotOverview;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import java.util.List;
 
 /** Polls all servers and reports their health (http-api.md row 121). */
@@ -18,15 +18,15 @@ public record OperatorServerHealth(Autopilot autopilot)
         implements ServiceMethod<DCSpecificRequest, AutopilotHealthReply> {
 
     @Override
-    public Reply<RpcResponse<AutopilotHealthReply>> call(DCSpecificRequest request, Permissions rights) {
-        return autopilot.lookNow().map(this::answer);
+    public Reply<RpcResponse<AutopilotHealthReply>> call(DCSpecificRequest request, Permissions permissions) {
+        return autopilot.pollNow().map(this::toResponse);
     }
 
-    private RpcResponse<AutopilotHealthReply> answer(AutopilotOverview overview) {
+    private RpcResponse<AutopilotHealthReply> toResponse(AutopilotOverview overview) {
         List<AutopilotServerHealth> servers = overview.servers().values().stream()
                 .map(OperatorServerHealth::health)
                 .toList();
-        return Answers.own(new AutopilotHealthReply(
+        return Responses.unshared(new AutopilotHealthReply(
                 overview.healthy(), overview.failureTolerance(), servers, autopilot.conflictingClusters()));
     }
 

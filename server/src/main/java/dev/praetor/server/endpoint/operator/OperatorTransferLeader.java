@@ -4,11 +4,11 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.model.operator.LeaderTransferRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import org.jspecify.annotations.Nullable;
 
 /** Transfers leadership to the given voter, or to the best candidate (http-api.md row 112). */
@@ -26,22 +26,22 @@ public final class OperatorTransferLeader implements ServiceMethod<LeaderTransfe
     }
 
     @Override
-    public Reply<RpcResponse<Boolean>> call(LeaderTransferRequest request, Permissions rights) {
+    public Reply<RpcResponse<Boolean>> call(LeaderTransferRequest request, Permissions permissions) {
         String id = request.id();
-        String refusal = id.isEmpty() ? refusalOfAny() : refusal(id);
-        if (!refusal.isEmpty()) {
-            return Reply.failed(new RpcException(refusal));
+        String rejection = id.isEmpty() ? errorWithoutTarget() : errorForTarget(id);
+        if (!rejection.isEmpty()) {
+            return Reply.failed(new RpcException(rejection));
         }
-        return consensus.transferLeadership(id).map(done -> Answers.own(true));
+        return consensus.transferLeadership(id).map(done -> Responses.unshared(true));
     }
 
-    private String refusalOfAny() {
+    private String errorWithoutTarget() {
         boolean others = consensus.members().stream()
                 .anyMatch(member -> member.voter() && !member.id().equals(self));
         return others ? "" : "cannot find peer";
     }
 
-    private String refusal(String id) {
+    private String errorForTarget(String id) {
         if (id.equals(self)) {
             return "cannot transfer leadership to itself";
         }

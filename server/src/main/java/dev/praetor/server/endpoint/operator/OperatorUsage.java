@@ -8,13 +8,13 @@ import dev.praetor.model.operator.OperatorUsageRequest;
 import dev.praetor.model.operator.ServiceUsage;
 import dev.praetor.model.operator.Usage;
 import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.OperatorMethods;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.route.DatacenterCalls;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.CountUsage;
@@ -40,36 +40,36 @@ public final class OperatorUsage implements ServiceMethod<OperatorUsageRequest, 
     }
 
     @Override
-    public Reply<RpcResponse<Usage>> call(OperatorUsageRequest request, Permissions rights) {
+    public Reply<RpcResponse<Usage>> call(OperatorUsageRequest request, Permissions permissions) {
         Reply<RpcResponse<Usage>> read = watches.read(
                 Read.listing(new CountUsage(), (usage, meta) -> new Usage(Map.of(datacenter, usage), meta)),
                 request.request().options());
         PendingReply<RpcResponse<Usage>> reply = new PendingReply<>(read::cancel);
-        read.whenDone(outcome -> reply.complete(refused(outcome)));
-        return request.global() ? reply.then(here -> everywhere(request, here, others.names())) : reply;
+        read.whenDone(outcome -> reply.complete(withoutRetry(outcome)));
+        return request.global() ? reply.then(here -> inAllDatacenters(request, here, others.names())) : reply;
     }
 
     /** Queries the other datacenters in turn, skipping any that do not respond. */
-    private Reply<RpcResponse<Usage>> everywhere(
+    private Reply<RpcResponse<Usage>> inAllDatacenters(
             OperatorUsageRequest request, RpcResponse<Usage> before, List<String> left) {
         if (left.isEmpty()) {
             return Reply.of(before);
         }
-        DCSpecificRequest there = new DCSpecificRequest(
+        DCSpecificRequest present = new DCSpecificRequest(
                 left.getFirst(),
                 request.request().nodeMetaFilters(),
                 request.request().source(),
                 request.request().peerName(),
                 request.request().options());
-        return others.call(left.getFirst(), Methods.OPERATOR_USAGE, new OperatorUsageRequest(there, false))
-                .map(answer -> merge(before.value(), answer.value()))
+        return others.call(left.getFirst(), OperatorMethods.USAGE, new OperatorUsageRequest(present, false))
+                .map(response -> merge(before.value(), response.value()))
                 .otherwise(unreachable -> Reply.of(before))
-                .then(answer -> everywhere(request, answer, left.subList(1, left.size())));
+                .then(response -> inAllDatacenters(request, response, left.subList(1, left.size())));
     }
 
-    private static RpcResponse<Usage> merge(Usage here, Usage there) {
+    private static RpcResponse<Usage> merge(Usage here, Usage present) {
         Map<String, ServiceUsage> all = new TreeMap<>(orEmpty(here.usage()));
-        all.putAll(orEmpty(there.usage()));
+        all.putAll(orEmpty(present.usage()));
         return new RpcResponse<>(new Usage(all, here.meta()), Encodings.NONE);
     }
 
@@ -78,7 +78,7 @@ public final class OperatorUsage implements ServiceMethod<OperatorUsageRequest, 
     }
 
     /** Keeps the request from being forwarded to the leader. */
-    private static <T> Outcome<T> refused(Outcome<T> outcome) {
+    private static <T> Outcome<T> withoutRetry(Outcome<T> outcome) {
         return outcome instanceof Outcome.Failure<T>(NotLeaderException cause)
                 ? new Outcome.Failure<>(new RpcException(String.valueOf(cause.getMessage())))
                 : outcome;

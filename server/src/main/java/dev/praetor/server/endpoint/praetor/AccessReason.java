@@ -18,26 +18,29 @@ record AccessReason(boolean allowed, String sentence, String policy, String rule
     }
 
     /** @param anonymous whether the request had no token */
-    static AccessReason of(AccessExplanation why, boolean anonymous) {
-        boolean stored = !SyntheticPolicies.isSynthetic(why.policy());
-        String sentence = (anonymous ? ANONYMOUS : "") + (why.rule().isEmpty() ? byDefault(why) : byRule(why, stored));
-        return new AccessReason(why.allowed(), sentence, stored ? why.policy() : "", why.rule(), why.missing());
+    static AccessReason of(AccessExplanation reason, boolean anonymous) {
+        boolean stored = !SyntheticPolicies.isSynthetic(reason.policy());
+        String sentence =
+                (anonymous ? ANONYMOUS : "") + (reason.rule().isEmpty() ? byDefault(reason) : byRule(reason, stored));
+        return new AccessReason(
+                reason.allowed(), sentence, stored ? reason.policy() : "", reason.rule(), reason.missing());
     }
 
-    private static String byDefault(AccessExplanation why) {
-        return "No rule matches, and the default policy " + (why.allowed() ? "allows" : "denies") + " access.";
+    private static String byDefault(AccessExplanation reason) {
+        return "No rule matches, and the default policy " + (reason.allowed() ? "allows" : "denies") + " access.";
     }
 
-    private static String byRule(AccessExplanation why, boolean stored) {
+    private static String byRule(AccessExplanation reason, boolean stored) {
         String rule = stored
-                ? "A rule in policy " + why.policy()
+                ? "A rule in policy " + reason.policy()
                 : "A rule from one of the token's identities or templated policies";
-        if (why.allowed()) {
+        if (reason.allowed()) {
             return rule + " allows access.";
         }
-        String refusal = why.level().equals("deny") ? " denies access." : " grants only " + why.level() + " access.";
+        String rejection =
+                reason.level().equals("deny") ? " denies access." : " grants only " + reason.level() + " access.";
         return rule
-                + refusal
-                + (why.missing().isEmpty() ? " Adding a rule cannot override it; change this rule instead." : "");
+                + rejection
+                + (reason.missing().isEmpty() ? " Adding a rule cannot override it; change this rule instead." : "");
     }
 }

@@ -2,7 +2,6 @@ package dev.praetor.server.endpoint.praetor;
 
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.server.endpoint.ShellWord;
-import dev.praetor.server.endpoint.session.SessionRules;
 
 /** Describes how to make a check pass again, for service operators. Pure. */
 final class CheckRemedies {
@@ -17,14 +16,14 @@ final class CheckRemedies {
      */
     static String of(HealthCheck check, boolean answered) {
         String node = check.node();
-        if (check.checkId().equals(SessionRules.SERF_HEALTH)) {
+        if (check.checkId().equals(HealthCheck.SERF_HEALTH)) {
             return "The agent on node " + node
                     + " is not responding to other agents. Check that it is running and that its gossip port (8301 by"
                     + " default) is reachable over TCP and UDP.";
         }
         if (!check.type().isEmpty() && !answered) {
             return "The agent on node " + node + " runs this check but is not responding. See the node's "
-                    + SessionRules.SERF_HEALTH + " check first.";
+                    + HealthCheck.SERF_HEALTH + " check first.";
         }
         if (check.type().isEmpty()
                 && (check.checkId().equals(NODE_MAINTENANCE) || check.checkId().startsWith(SERVICE_MAINTENANCE))) {

@@ -2,8 +2,8 @@ package dev.praetor.server.endpoint.praetor;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
-import dev.praetor.model.acl.ACLAuthorizationRequest;
 import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.AccessCheck;
 import dev.praetor.model.acl.rule.AccessExplainer;
@@ -11,14 +11,14 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.explain.ExplainAccessRequest;
 import dev.praetor.model.explain.ExplainLimits;
 import dev.praetor.model.explain.ExplainedAccess;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.AclLookup;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.PermissionsFactory;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
@@ -44,22 +44,22 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
     }
 
     @Override
-    public Reply<RpcResponse<List<ExplainedAccess>>> call(ExplainAccessRequest request, Permissions rights) {
+    public Reply<RpcResponse<List<ExplainedAccess>>> call(ExplainAccessRequest request, Permissions permissions) {
         boolean own = request.accessorId().isEmpty();
         if (!own) {
-            rights.require(Resource.ACL, Access.READ);
+            permissions.require(Resource.ACL, Access.READ);
         }
-        List<ACLAuthorizationRequest> questions = request.requests() == null ? List.of() : request.requests();
+        List<ACLAuthorizationRequest> requests = request.requests() == null ? List.of() : request.requests();
         try {
-            ExplainLimits.check(questions);
+            ExplainLimits.check(requests);
         } catch (IllegalArgumentException tooLarge) {
             throw new RpcException(String.valueOf(tooLarge.getMessage()));
         }
         return watches.once(
                 state -> {
                     Function<AccessCheck, AccessReason> reasons =
-                            own ? ofOwn(request, rights, state) : ofOther(request, state);
-                    return Answers.own(questions.stream()
+                            own ? ofOwn(request, permissions, state) : ofOther(request, state);
+                    return Responses.unshared(requests.stream()
                             .map(question -> explained(question, reasons))
                             .toList());
                 },
@@ -67,18 +67,18 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
     }
 
     private static ExplainedAccess explained(
-            ACLAuthorizationRequest asked, Function<AccessCheck, AccessReason> reasons) {
-        AccessCheck question;
+            ACLAuthorizationRequest requested, Function<AccessCheck, AccessReason> reasons) {
+        AccessCheck request;
         try {
-            question = AccessCheck.of(asked);
+            request = AccessCheck.of(requested);
         } catch (IllegalArgumentException wrong) {
             throw new RpcException(String.valueOf(wrong.getMessage()));
         }
-        AccessReason reason = reasons.apply(question);
+        AccessReason reason = reasons.apply(request);
         return new ExplainedAccess(
-                asked.resource(),
-                asked.segment(),
-                asked.access(),
+                requested.resource(),
+                requested.segment(),
+                requested.access(),
                 reason.allowed(),
                 reason.sentence(),
                 reason.policy(),
@@ -87,7 +87,7 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
     }
 
     private Function<AccessCheck, AccessReason> ofOwn(
-            ExplainAccessRequest request, Permissions rights, StateSnapshot state) {
+            ExplainAccessRequest request, Permissions permissions, StateSnapshot state) {
         if (!settings.enabled()) {
             return _ -> AccessReason.fixed(true, "ACLs are disabled, so every request is allowed.");
         }
@@ -98,7 +98,7 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
                 .get(AclTables.secretKey(anonymous ? Builtin.ANONYMOUS_SECRET : secret));
         if (token == null && !anonymous) {
             return question -> AccessReason.fixed(
-                    question.isAllowedBy(rights.authorizer()),
+                    question.isAllowedBy(permissions.authorizer()),
                     "This is an agent recovery token. Its permissions are fixed.");
         }
         AccessExplainer explainer = explainer(state, token);

@@ -7,13 +7,12 @@ import dev.praetor.model.explain.ExplainHealthRequest;
 import dev.praetor.model.explain.ExplainedCheck;
 import dev.praetor.model.explain.HealthExplanation;
 import dev.praetor.model.explain.IndexedHealthExplanation;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.endpoint.session.SessionRules;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.history.CheckHistory;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
@@ -40,41 +39,43 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
     }
 
     @Override
-    public Reply<RpcResponse<IndexedHealthExplanation>> call(ExplainHealthRequest request, Permissions rights) {
-        return watches.once(state -> explain(request, rights, state), request.options());
+    public Reply<RpcResponse<IndexedHealthExplanation>> call(ExplainHealthRequest request, Permissions permissions) {
+        return watches.once(state -> explain(request, permissions, state), request.options());
     }
 
     /** The requested checks that the caller can read. */
     private record Checks(Collection<HealthCheck> visible, boolean hidden) {}
 
     private RpcResponse<IndexedHealthExplanation> explain(
-            ExplainHealthRequest request, Permissions rights, StateSnapshot state) {
-        Checks checks =
-                request.service().isEmpty() ? ofNode(request, rights, state) : ofService(request, rights, state);
+            ExplainHealthRequest request, Permissions permissions, StateSnapshot state) {
+        Checks checks = request.service().isEmpty()
+                ? ofNode(request, permissions, state)
+                : ofService(request, permissions, state);
         List<ExplainedCheck> explained = checks.visible().stream()
                 .filter(check -> !check.status().equals(PASSING))
                 .map(check -> explained(check, state))
                 .toList();
-        return Answers.own(new IndexedHealthExplanation(
+        return Responses.unshared(new IndexedHealthExplanation(
                 new HealthExplanation(explained),
-                watches.metaSource().meta(state.index()).filteredByAcls(checks.hidden() && rights.isNamed())));
+                watches.metaSource().meta(state.index()).filteredByAcls(checks.hidden() && permissions.hasToken())));
     }
 
-    private static Checks ofNode(ExplainHealthRequest request, Permissions rights, StateSnapshot state) {
+    private static Checks ofNode(ExplainHealthRequest request, Permissions permissions, StateSnapshot state) {
         List<HealthCheck> checks = CatalogReads.checks(state, request.node());
         if (!request.serviceId().isEmpty()) {
             checks = new ArrayList<>(CatalogReads.checks(state, request.node(), ""));
             checks.addAll(CatalogReads.checks(state, request.node(), request.serviceId()));
         }
-        List<HealthCheck> visible = AclFilters.CHECKS.visible().apply(rights.authorizer(), checks);
+        List<HealthCheck> visible = AclFilters.CHECKS.visible().apply(permissions.authorizer(), checks);
         return new Checks(visible, visible.size() < checks.size());
     }
 
     /** Instances on the same node share its checks, so duplicates are removed. */
-    private static Checks ofService(ExplainHealthRequest request, Permissions rights, StateSnapshot state) {
+    private static Checks ofService(ExplainHealthRequest request, Permissions permissions, StateSnapshot state) {
         List<CheckServiceNode> instances =
                 new ListCheckServiceNodes(request.service(), false).run(state).value();
-        List<CheckServiceNode> visible = AclFilters.HEALTHY_INSTANCES.visible().apply(rights.authorizer(), instances);
+        List<CheckServiceNode> visible =
+                AclFilters.HEALTHY_INSTANCES.visible().apply(permissions.authorizer(), instances);
         Set<HealthCheck> checks = new LinkedHashSet<>();
         for (CheckServiceNode instance : visible) {
             checks.addAll(instance.checks() == null ? List.of() : instance.checks());
@@ -87,7 +88,7 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
         String time = Instant.ofEpochMilli(since.millis())
                 .truncatedTo(ChronoUnit.SECONDS)
                 .toString();
-        HealthCheck ofAgent = CatalogReads.check(state, check.node(), SessionRules.SERF_HEALTH);
+        HealthCheck ofAgent = CatalogReads.check(state, check.node(), HealthCheck.SERF_HEALTH);
         return new ExplainedCheck(
                 check.node(),
                 check.serviceName(),

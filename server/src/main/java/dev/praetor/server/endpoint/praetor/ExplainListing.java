@@ -12,12 +12,11 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.model.explain.ExplainListingRequest;
 import dev.praetor.model.explain.IndexedListingExplanation;
 import dev.praetor.model.explain.ListingExplanation;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.StoredPermissions;
-import dev.praetor.server.endpoint.session.SessionRules;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
@@ -42,13 +41,13 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
     }
 
     @Override
-    public Reply<RpcResponse<IndexedListingExplanation>> call(ExplainListingRequest request, Permissions rights) {
-        rights.require(Resource.NODE, Access.READ, request.node());
+    public Reply<RpcResponse<IndexedListingExplanation>> call(ExplainListingRequest request, Permissions permissions) {
+        permissions.require(Resource.NODE, Access.READ, request.node());
         Member member = member(request.node());
         Reply<Duration> remembered = member == null ? Reply.of(Duration.ZERO) : lan.untilForgotten(member.name());
         return remembered.then(left -> watches.once(
-                state -> Answers.own(new IndexedListingExplanation(
-                        explain(request, rights, state, member, left),
+                state -> Responses.unshared(new IndexedListingExplanation(
+                        explain(request, permissions, state, member, left),
                         watches.metaSource().meta(state.index()))),
                 request.options()));
     }
@@ -62,20 +61,21 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
 
     private @Nullable ListingExplanation explain(
             ExplainListingRequest request,
-            Permissions rights,
+            Permissions permissions,
             StateSnapshot state,
             @Nullable Member member,
             Duration left) {
         Node node = CatalogReads.node(state, request.node());
         ServiceInstance instance = CatalogReads.service(state, request.node(), request.serviceId());
-        new StoredPermissions(rights, state).requireOnNode(Resource.NODE, Access.READ, request.node());
+        new StoredPermissions(permissions, state).requireOnNode(Resource.NODE, Access.READ, request.node());
         if (node == null || (instance == null && !request.serviceId().isEmpty())) {
             return null;
         }
         if (instance != null) {
-            rights.require(Resource.SERVICE, Access.READ, instance.service().service());
+            permissions.require(
+                    Resource.SERVICE, Access.READ, instance.service().service());
         }
-        boolean hadAgent = CatalogReads.check(state, node.node(), SessionRules.SERF_HEALTH) != null;
+        boolean hadAgent = CatalogReads.check(state, node.node(), HealthCheck.SERF_HEALTH) != null;
         Listed listed = new Listed(
                 request.datacenter(),
                 node.node(),

@@ -5,7 +5,7 @@ import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.explain.Removal;
 import dev.praetor.server.endpoint.ShellWord;
-import dev.praetor.server.members.PraetorMark;
+import dev.praetor.server.members.PraetorTag;
 import dev.praetor.server.members.ServerMember;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +62,7 @@ record Listed(
         }
         return member != null || hadAgent
                 ? "The agent on node " + node + " has left. The servers will deregister the node in about a minute."
-                : "It was registered directly in the catalog, without an agent, and stays there until somebody"
+                : "It was registered directly in the catalog, without an agent, and stays there until a client"
                         + " deregisters it.";
     }
 
@@ -89,7 +89,7 @@ record Listed(
     }
 
     private Removal deregisterAtAgent(String id) {
-        if (member != null && PraetorMark.isOn(member)) {
+        if (member != null && PraetorTag.isSet(member)) {
             return new Removal(
                     Removal.AGENT,
                     "The agent on node " + node

@@ -4,11 +4,11 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.search.IndexedSearchAnswer;
 import dev.praetor.model.search.SearchRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.search.Search;
@@ -34,7 +34,7 @@ public final class PraetorSearch implements ServiceMethod<SearchRequest, Indexed
     }
 
     @Override
-    public Reply<RpcResponse<IndexedSearchAnswer>> call(SearchRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedSearchAnswer>> call(SearchRequest request, Permissions permissions) {
         List<String> in = request.in() == null ? List.of() : request.in();
         SearchQuery question;
         try {
@@ -42,14 +42,15 @@ public final class PraetorSearch implements ServiceMethod<SearchRequest, Indexed
         } catch (IllegalArgumentException wrong) {
             return Reply.failed(new RpcException(String.valueOf(wrong.getMessage())));
         }
-        return watches.once(state -> answer(state, question, rights), request.options());
+        return watches.once(state -> response(state, question, permissions), request.options());
     }
 
-    private RpcResponse<IndexedSearchAnswer> answer(StateSnapshot state, SearchQuery question, Permissions rights) {
+    private RpcResponse<IndexedSearchAnswer> response(
+            StateSnapshot state, SearchQuery request, Permissions permissions) {
         Search.Result result =
-                Search.run(state, question, rights.authorizer(), ofKeys, WORK_LIMIT.dividedAmongTerms(question));
-        return Answers.own(new IndexedSearchAnswer(
-                result.answer(),
-                watches.metaSource().meta(state.index()).filteredByAcls(result.hidden() && rights.isNamed())));
+                Search.run(state, request, permissions.authorizer(), ofKeys, WORK_LIMIT.dividedAmongTerms(request));
+        return Responses.unshared(new IndexedSearchAnswer(
+                result.response(),
+                watches.metaSource().meta(state.index()).filteredByAcls(result.hidden() && permissions.hasToken())));
     }
 }

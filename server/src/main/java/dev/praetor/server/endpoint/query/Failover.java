@@ -47,12 +47,12 @@ public final class Failover {
     Reply<PreparedQueryExecuteResponse> run(
             PreparedQuery query,
             PreparedQueryExecuteRequest request,
-            Permissions rights,
+            Permissions permissions,
             PreparedQueryExecuteResponse here) {
         List<QueryFailoverTarget> places = FailoverPlan.of(query.service().failover(), others.nearestFirst());
         return new StaggeredAttempts<>(
                         places.size(),
-                        position -> attempt(query, request, rights, places.get(position)),
+                        position -> attempt(query, request, permissions, places.get(position)),
                         Failover::hasInstances,
                         here,
                         timers,
@@ -64,13 +64,16 @@ public final class Failover {
     }
 
     /** Whether a response has instances, which ends the failover. */
-    static boolean hasInstances(PreparedQueryExecuteResponse answer) {
-        return answer.nodes() != null && !answer.nodes().isEmpty();
+    static boolean hasInstances(PreparedQueryExecuteResponse response) {
+        return response.nodes() != null && !response.nodes().isEmpty();
     }
 
     private Reply<PreparedQueryExecuteResponse> attempt(
-            PreparedQuery query, PreparedQueryExecuteRequest request, Permissions rights, QueryFailoverTarget place) {
-        return ask(query, request, rights, place).otherwise(failure -> {
+            PreparedQuery query,
+            PreparedQueryExecuteRequest request,
+            Permissions permissions,
+            QueryFailoverTarget place) {
+        return executeIn(query, request, permissions, place).otherwise(failure -> {
             LOG.warn(
                     "Failed querying for service in datacenter: service={} target={} error={}",
                     query.service().service(),
@@ -80,20 +83,23 @@ public final class Failover {
         });
     }
 
-    private Reply<PreparedQueryExecuteResponse> ask(
-            PreparedQuery query, PreparedQueryExecuteRequest request, Permissions rights, QueryFailoverTarget place) {
-        PreparedQuery there = PreparedQueryBuilder.from(query)
+    private Reply<PreparedQueryExecuteResponse> executeIn(
+            PreparedQuery query,
+            PreparedQueryExecuteRequest request,
+            Permissions permissions,
+            QueryFailoverTarget place) {
+        PreparedQuery present = PreparedQueryBuilder.from(query)
                 .service(ServiceQueryBuilder.from(query.service())
                         .peer(place.peer())
                         .build())
                 .build();
         if (place.peer().isEmpty()) {
             return others.execute(new PreparedQueryExecuteRemoteRequest(
-                    place.datacenter(), there, request.limit(), request.connect(), request.options()));
+                    place.datacenter(), present, request.limit(), request.connect(), request.options()));
         }
-        return search.run(there, request.connect(), rights)
-                .map(answer -> PreparedQueryExecuteResponseBuilder.from(answer.value())
-                        .nodes(order.shuffled(answer.value().nodes(), request.limit()))
+        return search.run(present, request.connect(), permissions)
+                .map(response -> PreparedQueryExecuteResponseBuilder.from(response.value())
+                        .nodes(order.shuffled(response.value().nodes(), request.limit()))
                         .build());
     }
 }

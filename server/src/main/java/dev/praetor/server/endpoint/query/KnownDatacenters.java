@@ -3,9 +3,9 @@ package dev.praetor.server.endpoint.query;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.query.PreparedQueryExecuteRemoteRequest;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
+import dev.praetor.protocol.QueryMethods;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.route.DatacenterCalls;
-import dev.praetor.server.route.QueryMethods;
-import dev.praetor.server.route.RpcResponse;
 import java.util.List;
 import java.util.function.Supplier;
 

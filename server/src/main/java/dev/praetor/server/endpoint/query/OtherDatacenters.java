@@ -15,7 +15,7 @@ public interface OtherDatacenters {
      * Executes a query in another datacenter.
      *
      * @param request names the datacenter and carries the whole query, which is not stored there
-     * @return fails with {@link dev.praetor.server.route.RpcException} if the datacenter is unreachable or rejects the
+     * @return fails with {@link dev.praetor.protocol.RpcException} if the datacenter is unreachable or rejects the
      *     request
      */
     Reply<PreparedQueryExecuteResponse> execute(PreparedQueryExecuteRemoteRequest request);

@@ -7,13 +7,13 @@ import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.PreparedQueryBuilder;
 import dev.praetor.model.query.PreparedQueryCodec;
 import dev.praetor.model.query.PreparedQueryRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.server.endpoint.Responses;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.query.FindPreparedQuery;
 import java.util.function.Supplier;
 
@@ -37,7 +37,7 @@ public final class PreparedQueryApply implements ServiceMethod<PreparedQueryRequ
     }
 
     @Override
-    public Reply<RpcResponse<String>> call(PreparedQueryRequest request, Permissions rights) {
+    public Reply<RpcResponse<String>> call(PreparedQueryRequest request, Permissions permissions) {
         PreparedQuery given = request.query() == null ? PreparedQueryCodec.ZERO : request.query();
         boolean creates = request.op().equals(PreparedQueryRequest.CREATE);
         if (creates && !given.id().isEmpty()) {
@@ -45,9 +45,9 @@ public final class PreparedQueryApply implements ServiceMethod<PreparedQueryRequ
         }
         String id = creates ? unusedId() : QueryIds.resolve(proposals.state(), given.id());
         PreparedQuery query = PreparedQueryBuilder.from(given).id(id).build();
-        requireWrite(query, rights);
+        requireWrite(query, permissions);
         if (!creates) {
-            requireWrite(present(query.id()), rights);
+            requireWrite(existing(query.id()), permissions);
         }
         switch (request.op()) {
             case PreparedQueryRequest.CREATE, PreparedQueryRequest.UPDATE -> {
@@ -58,20 +58,20 @@ public final class PreparedQueryApply implements ServiceMethod<PreparedQueryRequ
             default -> throw new RpcException("Unknown prepared query operation: " + request.op());
         }
         PreparedQueryRequest logged =
-                new PreparedQueryRequest(request.datacenter(), request.op(), query, Answers.NO_TOKEN);
+                new PreparedQueryRequest(request.datacenter(), request.op(), query, Responses.NO_TOKEN);
         return proposals
                 .propose(MessageType.PREPARED_QUERY, logged, APPLY_FAILED)
-                .map(applied -> Answers.own(query.id()));
+                .map(applied -> Responses.unshared(query.id()));
     }
 
     /** An unnamed query is protected only by its random ID. */
-    private static void requireWrite(PreparedQuery query, Permissions rights) {
+    private static void requireWrite(PreparedQuery query, Permissions permissions) {
         if (query.isNamed()) {
-            rights.require(Resource.QUERY, Access.WRITE, query.name());
+            permissions.require(Resource.QUERY, Access.WRITE, query.name());
         }
     }
 
-    private PreparedQuery present(String id) {
+    private PreparedQuery existing(String id) {
         PreparedQuery present;
         try {
             present = QueryIds.find(proposals.state(), id);

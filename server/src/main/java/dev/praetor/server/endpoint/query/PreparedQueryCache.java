@@ -18,18 +18,18 @@ final class PreparedQueryCache<T> {
     private final AtomicLong bytes = new AtomicLong();
     private final ToLongFunction<T> size;
     private final ConcurrentHashMap<String, CacheEntry<T>> byId = new ConcurrentHashMap<>();
-    private final Function<PreparedQuery, T> maker;
+    private final Function<PreparedQuery, T> factory;
 
     private record CacheEntry<T>(PreparedQuery row, T value) {}
 
-    PreparedQueryCache(Function<PreparedQuery, T> maker) {
-        this(maker, _ -> 0);
+    PreparedQueryCache(Function<PreparedQuery, T> factory) {
+        this(factory, _ -> 0);
     }
 
     /** @param size estimates the bytes that a value holds beyond its query */
-    PreparedQueryCache(Function<PreparedQuery, T> maker, ToLongFunction<T> size) {
+    PreparedQueryCache(Function<PreparedQuery, T> factory, ToLongFunction<T> size) {
         this.size = size;
-        this.maker = maker;
+        this.factory = factory;
     }
 
     /** Returns the value for a query, computing it if needed. Exceptions propagate. */
@@ -39,13 +39,13 @@ final class PreparedQueryCache<T> {
         if (known != null && known.row() == row) {
             return known.value();
         }
-        CacheEntry<T> made = new CacheEntry<>(row, maker.apply(row));
-        long added = size.applyAsLong(made.value());
+        CacheEntry<T> created = new CacheEntry<>(row, factory.apply(row));
+        long added = size.applyAsLong(created.value());
         if (bytes.addAndGet(added) > MAX_BYTES || byId.size() >= MAX_ENTRIES) {
             bytes.set(added);
             byId.clear();
         }
-        byId.put(row.id(), made);
-        return made.value();
+        byId.put(row.id(), created);
+        return created.value();
     }
 }

@@ -6,11 +6,11 @@ import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.PreparedQueryExecuteRequest;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
 import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.StateSnapshot;
 
 /**
@@ -21,13 +21,13 @@ public final class PreparedQueryExecute
         implements ServiceMethod<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> {
 
     private final Consensus consensus;
-    private final Resolution resolution;
+    private final QueryResolver resolution;
     private final QuerySearch search;
     private final QueryOrder order;
     private final Failover failover;
 
     public PreparedQueryExecute(
-            Consensus consensus, Resolution resolution, QuerySearch search, QueryOrder order, Failover failover) {
+            Consensus consensus, QueryResolver resolution, QuerySearch search, QueryOrder order, Failover failover) {
         this.consensus = consensus;
         this.resolution = resolution;
         this.search = search;
@@ -37,27 +37,27 @@ public final class PreparedQueryExecute
 
     @Override
     public Reply<RpcResponse<PreparedQueryExecuteResponse>> call(
-            PreparedQueryExecuteRequest request, Permissions rights) {
+            PreparedQueryExecuteRequest request, Permissions permissions) {
         Reply<Void> confirmed = request.options().requireConsistent() ? consensus.readIndex() : Reply.done();
-        return confirmed.then(_ -> execute(request, rights));
+        return confirmed.then(_ -> execute(request, permissions));
     }
 
     private Reply<RpcResponse<PreparedQueryExecuteResponse>> execute(
-            PreparedQueryExecuteRequest request, Permissions rights) {
+            PreparedQueryExecuteRequest request, Permissions permissions) {
         StateSnapshot state = consensus.snapshot();
         PreparedQuery query = resolution.resolve(
                 state, request.queryIdOrName(), request.agent().segment());
-        return search.run(query, request.connect(), rights).then(answer -> {
-            PreparedQueryExecuteResponse found = answer.value();
+        return search.run(query, request.connect(), permissions).then(response -> {
+            PreparedQueryExecuteResponse found = response.value();
             String near = order.near(query, request, state);
             PreparedQueryExecuteResponse here = PreparedQueryExecuteResponseBuilder.from(found)
                     .nodes(order.ordered(found.nodes(), near, request.limit()))
                     .build();
             if (Failover.hasInstances(here)) {
                 boolean byChance = near.isEmpty() && request.limit() <= 0;
-                return Reply.of(new RpcResponse<>(here, byChance ? answer.encodings() : Encodings.NONE));
+                return Reply.of(new RpcResponse<>(here, byChance ? response.encodings() : Encodings.NONE));
             }
-            return failover.run(query, request, rights, here).map(Answers::own);
+            return failover.run(query, request, permissions, here).map(Responses::unshared);
         });
     }
 }

@@ -5,10 +5,10 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.query.PreparedQueryExecuteRemoteRequest;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
 import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 
 /** Executes a query that failed over from another datacenter. It does not fail over again. */
 public final class PreparedQueryExecuteRemote
@@ -26,11 +26,11 @@ public final class PreparedQueryExecuteRemote
 
     @Override
     public Reply<RpcResponse<PreparedQueryExecuteResponse>> call(
-            PreparedQueryExecuteRemoteRequest request, Permissions rights) {
+            PreparedQueryExecuteRemoteRequest request, Permissions permissions) {
         Reply<Void> confirmed = request.options().requireConsistent() ? consensus.readIndex() : Reply.done();
         return confirmed
-                .then(_ -> search.run(request.query(), request.connect(), rights))
-                .map(found -> Answers.own(PreparedQueryExecuteResponseBuilder.from(found.value())
+                .then(_ -> search.run(request.query(), request.connect(), permissions))
+                .map(found -> Responses.unshared(PreparedQueryExecuteResponseBuilder.from(found.value())
                         .nodes(order.shuffled(found.value().nodes(), request.limit()))
                         .build()));
     }

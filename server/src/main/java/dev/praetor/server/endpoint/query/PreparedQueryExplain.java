@@ -5,11 +5,11 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.PreparedQueryExecuteRequest;
 import dev.praetor.model.query.PreparedQueryExplainResponse;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.watch.MetaSource;
 
 /** Returns the query that a name resolves to, with its template rendered. */
@@ -18,9 +18,9 @@ public final class PreparedQueryExplain
 
     private final Consensus consensus;
     private final MetaSource meta;
-    private final Resolution resolution;
+    private final QueryResolver resolution;
 
-    public PreparedQueryExplain(Consensus consensus, MetaSource meta, Resolution resolution) {
+    public PreparedQueryExplain(Consensus consensus, MetaSource meta, QueryResolver resolution) {
         this.consensus = consensus;
         this.meta = meta;
         this.resolution = resolution;
@@ -28,18 +28,18 @@ public final class PreparedQueryExplain
 
     @Override
     public Reply<RpcResponse<PreparedQueryExplainResponse>> call(
-            PreparedQueryExecuteRequest request, Permissions rights) {
+            PreparedQueryExecuteRequest request, Permissions permissions) {
         Reply<Void> confirmed = request.options().requireConsistent() ? consensus.readIndex() : Reply.done();
-        return confirmed.map(_ -> Answers.own(explain(request, rights)));
+        return confirmed.map(_ -> Responses.unshared(explain(request, permissions)));
     }
 
-    private PreparedQueryExplainResponse explain(PreparedQueryExecuteRequest request, Permissions rights) {
+    private PreparedQueryExplainResponse explain(PreparedQueryExecuteRequest request, Permissions permissions) {
         PreparedQuery query = resolution.resolve(
                 consensus.snapshot(), request.queryIdOrName(), request.agent().segment());
-        QueryAclFilter sight = new QueryAclFilter(rights.authorizer());
-        if (!sight.mayRead(query)) {
+        QueryAclFilter viewRule = new QueryAclFilter(permissions.authorizer());
+        if (!viewRule.mayRead(query)) {
             throw new RpcException("Permission denied");
         }
-        return new PreparedQueryExplainResponse(sight.withoutToken(query), meta.meta(1));
+        return new PreparedQueryExplainResponse(viewRule.withoutToken(query), meta.meta(1));
     }
 }

@@ -6,12 +6,12 @@ import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.PreparedQuerySpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.query.GetPreparedQuery;
@@ -29,30 +29,31 @@ public final class PreparedQueryGet implements ServiceMethod<PreparedQuerySpecif
     }
 
     @Override
-    public Reply<RpcResponse<IndexedPreparedQueries>> call(PreparedQuerySpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedPreparedQueries>> call(
+            PreparedQuerySpecificRequest request, Permissions permissions) {
         String id = QueryIds.resolve(proposals.state(), request.queryId());
         boolean exists = QueryIds.find(proposals.state(), id) != null;
         Read<PreparedQuery, PreparedQuery, IndexedPreparedQueries> read = Read.row(
                 new GetPreparedQuery(id),
                 (query, meta) -> new IndexedPreparedQueries(query == null ? null : List.of(query), meta));
-        return watches.read(read.allowedBy(rights), exists ? request.options() : atOnce(request.options()))
-                .map(answer -> Answers.own(seen(answer.value(), rights)));
+        return watches.read(read.allowedBy(permissions), exists ? request.options() : nonBlocking(request.options()))
+                .map(response -> Responses.unshared(requireVisible(response.value(), permissions)));
     }
 
     /** A request for a missing query does not block. */
-    private static QueryOptions atOnce(QueryOptions options) {
+    private static QueryOptions nonBlocking(QueryOptions options) {
         return QueryOptionsBuilder.from(options).minQueryIndex(0).build();
     }
 
-    private static IndexedPreparedQueries seen(IndexedPreparedQueries found, Permissions rights) {
+    private static IndexedPreparedQueries requireVisible(IndexedPreparedQueries found, Permissions permissions) {
         if (found.queries() == null) {
-            throw new RpcException(Resolution.NOT_FOUND);
+            throw new RpcException(QueryResolver.NOT_FOUND);
         }
         PreparedQuery query = found.queries().getFirst();
-        QueryAclFilter sight = new QueryAclFilter(rights.authorizer());
-        if (query.isNamed() && !sight.mayRead(query)) {
+        QueryAclFilter viewRule = new QueryAclFilter(permissions.authorizer());
+        if (query.isNamed() && !viewRule.mayRead(query)) {
             throw new RpcException("Permission denied");
         }
-        return new IndexedPreparedQueries(List.of(sight.withoutToken(query)), found.meta());
+        return new IndexedPreparedQueries(List.of(viewRule.withoutToken(query)), found.meta());
     }
 }

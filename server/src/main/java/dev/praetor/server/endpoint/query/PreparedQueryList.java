@@ -3,9 +3,9 @@ package dev.praetor.server.endpoint.query;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.query.IndexedPreparedQueries;
 import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.query.ListPreparedQueries;
@@ -20,15 +20,15 @@ public final class PreparedQueryList implements ServiceMethod<DCSpecificRequest,
     }
 
     @Override
-    public Reply<RpcResponse<IndexedPreparedQueries>> call(DCSpecificRequest request, Permissions rights) {
-        boolean named = rights.isNamed();
+    public Reply<RpcResponse<IndexedPreparedQueries>> call(DCSpecificRequest request, Permissions permissions) {
+        boolean named = permissions.hasToken();
         return watches.read(
                 Read.listing(
                                 new ListPreparedQueries(),
-                                new QueryAclFilter(rights.authorizer()),
+                                new QueryAclFilter(permissions.authorizer()),
                                 (seen, meta) -> new IndexedPreparedQueries(
-                                        seen.queries(), meta.filteredByAcls(named && seen.leavesOut())))
-                        .allowedBy(rights),
+                                        seen.queries(), meta.filteredByAcls(named && seen.filtered())))
+                        .allowedBy(permissions),
                 request.options());
     }
 }

@@ -14,39 +14,39 @@ import java.util.List;
  * The ACL filter for prepared queries. A token with {@code acl:write} sees all queries. Others see the named queries
  * that they can read, with tokens redacted.
  */
-record QueryAclFilter(Authorizer authorizer) implements ViewRule<List<PreparedQuery>, QueryAclFilter.Seen> {
+record QueryAclFilter(Authorizer authorizer) implements ViewRule<List<PreparedQuery>, QueryAclFilter.Result> {
 
     /**
      * The filtered queries.
      *
-     * @param leavesOut whether a named query was filtered out
+     * @param filtered whether a named query was filtered out
      */
-    record Seen(List<PreparedQuery> queries, boolean leavesOut) {}
+    record Result(List<PreparedQuery> queries, boolean filtered) {}
 
     @Override
-    public Seen see(List<PreparedQuery> queries) {
-        if (seesAll()) {
-            return new Seen(queries, false);
+    public Result see(List<PreparedQuery> queries) {
+        if (canReadAll()) {
+            return new Result(queries, false);
         }
         List<PreparedQuery> readable = Filters.keep(queries, this::mayRead);
         boolean leavesOut = queries.stream().anyMatch(query -> query.isNamed() && !mayRead(query));
         List<PreparedQuery> shown = new ArrayList<>(readable);
         shown.replaceAll(this::withoutToken);
-        return new Seen(List.copyOf(shown), leavesOut);
+        return new Result(List.copyOf(shown), leavesOut);
     }
 
-    private boolean seesAll() {
+    private boolean canReadAll() {
         return authorizer.allows(Resource.ACL, Access.WRITE, "");
     }
 
     /** Whether the caller can see the query without knowing its ID. */
     boolean mayRead(PreparedQuery query) {
-        return seesAll() || query.isNamed() && authorizer.allows(Resource.QUERY, Access.READ, query.name());
+        return canReadAll() || query.isNamed() && authorizer.allows(Resource.QUERY, Access.READ, query.name());
     }
 
     /** Returns the query with its token redacted, unless the caller may see it. */
     PreparedQuery withoutToken(PreparedQuery query) {
-        return query.token().isEmpty() || seesAll()
+        return query.token().isEmpty() || canReadAll()
                 ? query
                 : PreparedQueryBuilder.from(query)
                         .token(QueryRules.HIDDEN_TOKEN)

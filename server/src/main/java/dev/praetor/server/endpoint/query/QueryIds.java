@@ -1,8 +1,8 @@
 package dev.praetor.server.endpoint.query;
 
 import dev.praetor.model.query.PreparedQuery;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.endpoint.TableIds;
-import dev.praetor.server.route.RpcException;
 import dev.praetor.state.query.FindPreparedQuery;
 import dev.praetor.state.query.QueryTables;
 import dev.praetor.state.table.StateReader;
@@ -28,7 +28,7 @@ final class QueryIds {
      * is returned unchanged.
      */
     static String resolve(StateReader state, String idOrName) {
-        if (TableIds.fault(idOrName) == null) {
+        if (TableIds.validationError(idOrName) == null) {
             return idOrName;
         }
         PreparedQuery named = state.table(QueryTables.QUERIES)
@@ -39,9 +39,9 @@ final class QueryIds {
 
     /** @throws RpcException as {@link #find} does */
     static void requireId(String id) {
-        String fault = TableIds.fault(id);
-        if (fault != null) {
-            throw new RpcException("failed prepared query lookup: " + fault);
+        String error = TableIds.validationError(id);
+        if (error != null) {
+            throw new RpcException("failed prepared query lookup: " + error);
         }
     }
 }

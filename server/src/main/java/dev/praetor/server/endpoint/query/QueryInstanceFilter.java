@@ -43,8 +43,8 @@ record QueryInstanceFilter(
                 Filters.orEmpty(service.serviceMeta()));
     }
 
-    private static List<String> orEmpty(@Nullable List<String> texts) {
-        return texts == null ? List.of() : texts;
+    private static List<String> orEmpty(@Nullable List<String> strings) {
+        return strings == null ? List.of() : strings;
     }
 
     @Override

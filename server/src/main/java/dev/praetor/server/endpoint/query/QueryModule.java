@@ -1,13 +1,13 @@
 package dev.praetor.server.endpoint.query;
 
 import dev.praetor.consensus.Consensus;
+import dev.praetor.protocol.QueryMethods;
 import dev.praetor.server.endpoint.DistanceSorter;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.catalog.CatalogListDatacenters;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.server.route.QueryMethods;
 import dev.praetor.server.watch.Watches;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -21,7 +21,7 @@ public final class QueryModule implements ServerModule {
         Watches watches = context.watches();
         Proposals proposals = context.proposals();
         String datacenter = context.datacenter();
-        Resolution resolution = new Resolution();
+        QueryResolver resolution = new QueryResolver();
         QuerySearch search = new QuerySearch(watches, context.tokens(), datacenter);
         QueryOrder order =
                 new QueryOrder(new DistanceSorter(consensus, datacenter), datacenter, ThreadLocalRandom::current);

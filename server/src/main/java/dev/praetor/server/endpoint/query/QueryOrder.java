@@ -45,7 +45,7 @@ public final class QueryOrder {
 
     /** Shuffles the instances and applies the limit. A limit of 0 or less keeps them all. */
     List<CheckServiceNode> shuffled(@Nullable List<CheckServiceNode> found, int limit) {
-        return limited(mixed(found), limit);
+        return limited(shuffle(found), limit);
     }
 
     /** Returns the node to sort by, from the request or else from the query. Empty means random order. */
@@ -65,11 +65,11 @@ public final class QueryOrder {
 
     /** Sorts the instances by distance from a node, or shuffles them if there is none, and applies the limit. */
     List<CheckServiceNode> ordered(@Nullable List<CheckServiceNode> found, String node, int limit) {
-        List<CheckServiceNode> mixed = mixed(found);
+        List<CheckServiceNode> mixed = shuffle(found);
         if (mixed.size() < 2 || node.isEmpty()) {
             return limited(mixed, limit);
         }
-        List<CheckServiceNode> sorted = new ArrayList<>(nearest.first(mixed, node, QueryOrder::node));
+        List<CheckServiceNode> sorted = new ArrayList<>(nearest.nearestFirst(mixed, node, QueryOrder::node));
         for (int place = 0; place < Math.min(FIRST, sorted.size()); place++) {
             if (Names.same(node(sorted.get(place)), node)) {
                 Collections.swap(sorted, 0, place);
@@ -83,7 +83,7 @@ public final class QueryOrder {
         return instance.node() == null ? "" : instance.node().node();
     }
 
-    private List<CheckServiceNode> mixed(@Nullable List<CheckServiceNode> found) {
+    private List<CheckServiceNode> shuffle(@Nullable List<CheckServiceNode> found) {
         List<CheckServiceNode> mixed = found == null ? new ArrayList<>() : new ArrayList<>(found);
         Collections.shuffle(mixed, random.get());
         return mixed;

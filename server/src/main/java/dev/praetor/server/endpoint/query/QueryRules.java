@@ -7,7 +7,7 @@ import dev.praetor.model.query.QueryFailoverOptions;
 import dev.praetor.model.query.ServiceQuery;
 import dev.praetor.model.query.template.QueryTemplate;
 import dev.praetor.model.query.template.TemplateException;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.state.catalog.MetaLimits;
 import dev.praetor.state.query.QueryStore;
 import java.time.Duration;
@@ -26,9 +26,9 @@ final class QueryRules {
      * @throws RpcException with the first validation error
      */
     static void check(PreparedQuery query) {
-        String fault = fault(query);
-        if (fault != null) {
-            throw new RpcException("Invalid prepared query: " + fault);
+        String error = error(query);
+        if (error != null) {
+            throw new RpcException("Invalid prepared query: " + error);
         }
     }
 
@@ -44,7 +44,7 @@ final class QueryRules {
         }
     }
 
-    private static @Nullable String fault(PreparedQuery query) {
+    private static @Nullable String error(PreparedQuery query) {
         if (!query.isNamed() && query.session().isEmpty()) {
             return "Must be bound to a session";
         }
@@ -52,11 +52,11 @@ final class QueryRules {
             return "Bad Token '" + HIDDEN_TOKEN
                     + "', it looks like a query definition with a redacted token was submitted";
         }
-        String fault = fault(query.service());
-        return fault == null ? faultOfTtl(query.dns().ttl()) : fault;
+        String error = error(query.service());
+        return error == null ? ttlError(query.dns().ttl()) : error;
     }
 
-    private static @Nullable String fault(ServiceQuery service) {
+    private static @Nullable String error(ServiceQuery service) {
         if (service.service().isEmpty()) {
             return "Must provide a Service name to query";
         }
@@ -67,18 +67,18 @@ final class QueryRules {
         if ((failover.nearestN() != 0 || !isEmpty(failover.datacenters())) && !isEmpty(failover.targets())) {
             return "Targets cannot be populated with NearestN or Datacenters";
         }
-        String fault = MetaLimits.problem(service.nodeMeta(), true);
-        if (fault == null && !service.samenessGroup().isEmpty()) {
+        String error = MetaLimits.problem(service.nodeMeta(), true);
+        if (error == null && !service.samenessGroup().isEmpty()) {
             return "sameness-groups are an enterprise-only feature";
         }
-        return fault;
+        return error;
     }
 
     private static boolean isEmpty(@Nullable List<?> list) {
         return list == null || list.isEmpty();
     }
 
-    private static @Nullable String faultOfTtl(String ttl) {
+    private static @Nullable String ttlError(String ttl) {
         if (ttl.isEmpty()) {
             return null;
         }

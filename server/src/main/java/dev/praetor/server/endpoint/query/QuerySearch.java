@@ -8,11 +8,11 @@ import dev.praetor.model.query.ServiceQuery;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.TokenResolver;
 import dev.praetor.server.endpoint.AclFilters;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListCheckServiceNodes;
@@ -21,12 +21,12 @@ import java.util.List;
 /** Finds a query's instances in the local catalog. Executions of the same search share the result. Thread-safe. */
 public final class QuerySearch {
 
-    private static final QueryOptions AT_ONCE = new QueryOptionsBuilder().build();
+    private static final QueryOptions NON_BLOCKING = new QueryOptionsBuilder().build();
 
     private final Watches watches;
     private final TokenResolver tokens;
     private final String datacenter;
-    private final PreparedQueryCache<QueryInstanceFilter> wanted =
+    private final PreparedQueryCache<QueryInstanceFilter> filters =
             new PreparedQueryCache<>(query -> QueryInstanceFilter.of(query.service()));
 
     /**
@@ -49,13 +49,13 @@ public final class QuerySearch {
         ServiceQuery service = query.service();
         if (!service.peer().isEmpty()) {
             // Nothing is imported from peers yet.
-            return Reply.of(Answers.own(new PreparedQueryExecuteResponse(
+            return Reply.of(Responses.unshared(new PreparedQueryExecuteResponse(
                     service.service(), List.of(), query.dns(), "", service.peer(), 0, meta())));
         }
-        Permissions rights = query.token().isEmpty() ? caller : tokens.of(query.token());
+        Permissions permissions = query.token().isEmpty() ? caller : tokens.of(query.token());
         Read<List<CheckServiceNode>, List<CheckServiceNode>, PreparedQueryExecuteResponse> read = Read.listing(
                 new ListCheckServiceNodes(service.service(), connect || service.connect()),
-                wanted.of(query),
+                filters.of(query),
                 (nodes, meta) -> new PreparedQueryExecuteResponse(
                         service.service(),
                         nodes,
@@ -64,7 +64,7 @@ public final class QuerySearch {
                         "",
                         0,
                         meta().filteredByAcls(meta.resultsFilteredByAcls())));
-        return watches.read(read.seenBy(rights, AclFilters.HEALTHY_INSTANCES), AT_ONCE);
+        return watches.read(read.seenBy(permissions, AclFilters.HEALTHY_INSTANCES), NON_BLOCKING);
     }
 
     /** Executions cannot block, so the index is a constant. */

@@ -5,13 +5,13 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.operator.SystemMetadataRequest;
 import dev.praetor.model.removal.RemovalDoneRequest;
+import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.Nothing;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.server.endpoint.Responses;
+import dev.praetor.state.modules.MessageType;
 
 /**
  * Deletes a removal mark after the agent has processed it. Does nothing if the mark is already gone or a later removal
@@ -28,15 +28,15 @@ public final class CatalogRemovalDone implements ServiceMethod<RemovalDoneReques
     }
 
     @Override
-    public Reply<RpcResponse<Nothing>> call(RemovalDoneRequest request, Permissions rights) {
-        rights.require(Resource.NODE, Access.WRITE, RemovalTools.spelled(proposals.state(), request.node()));
+    public Reply<RpcResponse<Nothing>> call(RemovalDoneRequest request, Permissions permissions) {
+        permissions.require(Resource.NODE, Access.WRITE, RemovalTools.spelled(proposals.state(), request.node()));
         SystemMetadataRequest command = RemovalMarks.remove(
                 proposals.state(), datacenter, request.node(), request.serviceId(), request.index());
         if (command == null) {
-            return Reply.of(Answers.own(Nothing.INSTANCE));
+            return Reply.of(Responses.unshared(Nothing.INSTANCE));
         }
         return proposals
                 .propose(MessageType.SYSTEM_METADATA, command, "")
-                .map(applied -> Answers.own(Nothing.INSTANCE));
+                .map(applied -> Responses.unshared(Nothing.INSTANCE));
     }
 }

@@ -6,12 +6,12 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.removal.RemoveReply;
 import dev.praetor.model.removal.RemoveRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.StoredPermissions;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.state.catalog.CatalogReads;
 
 /**
@@ -29,7 +29,7 @@ public final class CatalogRemove implements ServiceMethod<RemoveRequest, RemoveR
     }
 
     @Override
-    public Reply<RpcResponse<RemoveReply>> call(RemoveRequest request, Permissions rights) {
+    public Reply<RpcResponse<RemoveReply>> call(RemoveRequest request, Permissions permissions) {
         if (request.node().isEmpty()) {
             return Reply.failed(new RpcException("Must provide node"));
         }
@@ -38,19 +38,19 @@ public final class CatalogRemove implements ServiceMethod<RemoveRequest, RemoveR
         if (request.serviceId().isEmpty()) {
             if (member != null) {
                 // The gossip pool may spell the name differently, or know a node that the catalog does not.
-                rights.require(Resource.NODE, Access.WRITE, node);
-                new StoredPermissions(rights, tools.proposals().state())
+                permissions.require(Resource.NODE, Access.WRITE, node);
+                new StoredPermissions(permissions, tools.proposals().state())
                         .requireOnStored(Resource.NODE, Access.WRITE, member.name());
             }
-            return node(node, RegistrationOwner.of(member), rights).map(Answers::own);
+            return node(node, RegistrationOwner.of(member), permissions).map(Responses::unshared);
         }
         return instances
-                .remove(node, request.serviceId(), request.force(), member, rights)
-                .map(Answers::own);
+                .remove(node, request.serviceId(), request.force(), member, permissions)
+                .map(Responses::unshared);
     }
 
-    private Reply<RemoveReply> node(String node, RegistrationOwner holder, Permissions rights) {
-        rights.require(Resource.NODE, Access.WRITE, node);
+    private Reply<RemoveReply> node(String node, RegistrationOwner holder, Permissions permissions) {
+        permissions.require(Resource.NODE, Access.WRITE, node);
         if (holder.isAlive()) {
             return Reply.of(RemoveReply.refused(RemovalMessages.aliveNode(node, holder)));
         }

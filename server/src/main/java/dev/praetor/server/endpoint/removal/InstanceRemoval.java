@@ -4,16 +4,16 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.Member;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.removal.RemoveReply;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.session.SessionRules;
 import dev.praetor.server.events.EventNames;
-import dev.praetor.server.members.PraetorMark;
+import dev.praetor.server.members.PraetorTag;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +39,13 @@ final class InstanceRemoval {
      * @param member the node's LAN pool member; {@code null} if there is none
      */
     Reply<RemoveReply> remove(
-            String node, String requestedId, boolean force, @Nullable Member member, Permissions rights) {
+            String node, String requestedId, boolean force, @Nullable Member member, Permissions permissions) {
         StateSnapshot state = tools.proposals().state();
         ServiceInstance instance = CatalogReads.service(state, node, requestedId);
         if (instance == null) {
             return Reply.of(RemoveReply.unknown(RemovalMessages.unknownService(node, requestedId)));
         }
-        rights.require(Resource.SERVICE, Access.WRITE, instance.service().service());
+        permissions.require(Resource.SERVICE, Access.WRITE, instance.service().service());
         String id = instance.service().id();
         RegistrationOwner holder = RegistrationOwner.of(member);
         if (holder.isAlive() && id.equals(SERVERS_SERVICE) && isServer(member)) {
@@ -55,7 +55,7 @@ final class InstanceRemoval {
             return Reply.of(RemoveReply.refused(RemovalMessages.needsForce(node, id)));
         }
         Reply<?> marked = mayFetchRemovals(member, node, state) ? mark(node, id) : Reply.done();
-        return marked.then(done -> tools.deregister(node, id)).then(applied -> finish(node, id, holder, rights));
+        return marked.then(done -> tools.deregister(node, id)).then(applied -> finish(node, id, holder, permissions));
     }
 
     private static boolean isServer(@Nullable Member member) {
@@ -68,8 +68,8 @@ final class InstanceRemoval {
      */
     private static boolean mayFetchRemovals(@Nullable Member member, String node, StateSnapshot state) {
         return member == null
-                ? CatalogReads.check(state, node, SessionRules.SERF_HEALTH) != null
-                : PraetorMark.isOn(member);
+                ? CatalogReads.check(state, node, HealthCheck.SERF_HEALTH) != null
+                : PraetorTag.isSet(member);
     }
 
     private Reply<?> mark(String node, String serviceId) {
@@ -78,10 +78,10 @@ final class InstanceRemoval {
                 .propose(MessageType.SYSTEM_METADATA, RemovalMarks.write(tools.datacenter(), node, serviceId, now), "");
     }
 
-    private Reply<RemoveReply> finish(String node, String id, RegistrationOwner holder, Permissions rights) {
+    private Reply<RemoveReply> finish(String node, String id, RegistrationOwner holder, Permissions permissions) {
         return switch (holder) {
             case NOBODY -> Reply.of(RemoveReply.removed(RemoveReply.CATALOG, ""));
-            case OTHER -> Reply.of(RemoveReply.removed(RemoveReply.CATALOG, RemovalMessages.comesBack(node, id)));
+            case OTHER -> Reply.of(RemoveReply.removed(RemoveReply.CATALOG, RemovalMessages.willReappear(node, id)));
             case PRAETOR -> {
                 // Best effort: the agent also finds the mark in its next full sync.
                 tools.events()
@@ -89,14 +89,14 @@ final class InstanceRemoval {
                         .whenDone(outcome -> {});
                 yield Reply.of(RemoveReply.removed(RemoveReply.AGENT, RemovalMessages.CONFIG_FILE_NOTE));
             }
-            case FAILED -> finishFailed(node, rights);
+            case FAILED -> finishFailed(node, permissions);
         };
     }
 
     /** Also removes a failed node that has no services left, if the caller has permission. */
-    private Reply<RemoveReply> finishFailed(String node, Permissions rights) {
+    private Reply<RemoveReply> finishFailed(String node, Permissions permissions) {
         boolean empty = CatalogReads.services(tools.proposals().state(), node).isEmpty();
-        if (!empty || !rights.allows(Resource.NODE, Access.WRITE, node)) {
+        if (!empty || !permissions.allows(Resource.NODE, Access.WRITE, node)) {
             return Reply.of(RemoveReply.removed(RemoveReply.CATALOG, RemovalMessages.nodeStillListed(node)));
         }
         return tools.forceOut(node)

@@ -2,7 +2,7 @@ package dev.praetor.server.endpoint.removal;
 
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
-import dev.praetor.server.members.PraetorMark;
+import dev.praetor.server.members.PraetorTag;
 import org.jspecify.annotations.Nullable;
 
 /** The owner of a node's registrations according to gossip, which determines how to remove them permanently. */
@@ -29,7 +29,7 @@ enum RegistrationOwner {
         if (member.status() != MemberStatus.ALIVE) {
             return NOBODY;
         }
-        return PraetorMark.isOn(member) ? PRAETOR : OTHER;
+        return PraetorTag.isSet(member) ? PRAETOR : OTHER;
     }
 
     boolean isAlive() {

@@ -11,7 +11,7 @@ import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.system.SystemMetadata;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.StateReader;
@@ -44,7 +44,7 @@ public final class RemovalMarks {
         byte[] value = JsonWriter.encode(new RemovalMark(serviceId, now), RemovalMarkCodec.INSTANCE);
         SystemMetadataEntry entry = new SystemMetadataEntry(
                 ofNode(node) + serviceId, new String(value, StandardCharsets.UTF_8), new RaftIndex(0, 0));
-        return new SystemMetadataRequest(datacenter, SystemMetadataRequest.UPSERT, entry, Answers.NO_TOKEN);
+        return new SystemMetadataRequest(datacenter, SystemMetadataRequest.UPSERT, entry, Responses.NO_TOKEN);
     }
 
     /** Returns the command that deletes a mark, unless a later removal has replaced it. */
@@ -53,7 +53,7 @@ public final class RemovalMarks {
                 datacenter,
                 SystemMetadataRequest.DELETE,
                 new SystemMetadataEntry(mark.key(), "", mark.raftIndex()),
-                Answers.NO_TOKEN);
+                Responses.NO_TOKEN);
     }
 
     /** Returns the command that deletes a service's mark, or {@code null} if there is no mark with this index. */
@@ -81,12 +81,12 @@ public final class RemovalMarks {
     /**
      * Returns the commands that delete expired marks.
      *
-     * @param most the maximum number of commands
+     * @param max the maximum number of commands
      */
-    public static List<SystemMetadataRequest> outdated(StateReader state, String datacenter, Instant now, int most) {
+    public static List<SystemMetadataRequest> outdated(StateReader state, String datacenter, Instant now, int max) {
         return SystemMetadata.beginningWith(state, PREFIX).stream()
                 .filter(entry -> isOutdated(entry, now))
-                .limit(most)
+                .limit(max)
                 .map(entry -> remove(datacenter, entry))
                 .toList();
     }

@@ -33,14 +33,14 @@ final class RemovalMessages {
     }
 
     /** The note for a live agent that the servers cannot notify. */
-    static String comesBack(String node, String serviceId) {
-        return "Node " + GoQuote.quote(node) + " runs an agent that is not Praetor's, which will register "
+    static String willReappear(String node, String serviceId) {
+        return "Node " + GoQuote.quote(node) + " runs a Consul agent, which will register "
                 + GoQuote.quote(serviceId) + " again within minutes. To remove it permanently, run on that node: "
                 + command(serviceId);
     }
 
     static String needsForce(String node, String serviceId) {
-        return comesBack(node, serviceId) + " (\"Force\": true removes it from the catalog temporarily.)";
+        return willReappear(node, serviceId) + " (\"Force\": true removes it from the catalog temporarily.)";
     }
 
     static String nodeStillListed(String node) {

@@ -7,13 +7,13 @@ import dev.praetor.consensus.Submission;
 import dev.praetor.gossip.Member;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.request.DeregisterRequest;
-import dev.praetor.server.Pools;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.cluster.Pools;
 import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.events.EventBroadcast;
-import dev.praetor.server.members.ForcedLeave;
+import dev.praetor.server.members.ForceLeave;
 import dev.praetor.state.catalog.CatalogReads;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.StateReader;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ public record RemovalTools(Proposals proposals, Pools pools, EventBroadcast even
     Reply<Submission.Applied> deregister(String node, String serviceId) {
         return proposals.propose(
                 MessageType.DEREGISTER,
-                new DeregisterRequest(datacenter, node, serviceId, "", "", Answers.NO_TOKEN),
+                new DeregisterRequest(datacenter, node, serviceId, "", "", Responses.NO_TOKEN),
                 "");
     }
 
@@ -51,8 +51,8 @@ public record RemovalTools(Proposals proposals, Pools pools, EventBroadcast even
      * it again. A broadcast timeout is ignored, because gossip delivers the change later.
      */
     Reply<Submission.Applied> forceOut(String node) {
-        PendingReply<Boolean> told = new PendingReply<>();
-        new ForcedLeave(pools, datacenter).everywhere(node, false).whenDone(outcome -> told.succeed(true));
-        return told.then(done -> deregister(node, ""));
+        PendingReply<Boolean> notified = new PendingReply<>();
+        new ForceLeave(pools, datacenter).inBothPools(node, false).whenDone(outcome -> notified.succeed(true));
+        return notified.then(done -> deregister(node, ""));
     }
 }

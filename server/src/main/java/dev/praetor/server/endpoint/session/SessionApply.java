@@ -5,16 +5,16 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.model.request.SessionRequest;
 import dev.praetor.model.session.Session;
+import dev.praetor.model.session.SessionRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.StoredPermissions;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.session.GetSession;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -30,76 +30,73 @@ public final class SessionApply implements ServiceMethod<SessionRequest, String>
     private final Proposals proposals;
     private final SessionExpiry expiry;
     private final Supplier<String> newId;
-    private final Duration shortestTtl;
+    private final Duration minTtl;
 
     /**
      * @param newId generates random UUIDs
-     * @param shortestTtl {@code session_ttl_min}, 10 s by default
+     * @param minTtl {@code session_ttl_min}, 10 s by default
      */
     public SessionApply(
-            Consensus consensus,
-            Proposals proposals,
-            SessionExpiry expiry,
-            Supplier<String> newId,
-            Duration shortestTtl) {
+            Consensus consensus, Proposals proposals, SessionExpiry expiry, Supplier<String> newId, Duration minTtl) {
         this.consensus = consensus;
         this.proposals = proposals;
         this.expiry = expiry;
         this.newId = newId;
-        this.shortestTtl = shortestTtl;
+        this.minTtl = minTtl;
     }
 
     @Override
-    public Reply<RpcResponse<String>> call(SessionRequest request, Permissions rights) {
+    public Reply<RpcResponse<String>> call(SessionRequest request, Permissions permissions) {
         return switch (request.op()) {
-            case CREATE -> create(request, rights);
-            case DESTROY -> destroy(request, rights);
+            case CREATE -> create(request, permissions);
+            case DESTROY -> destroy(request, permissions);
             default -> throw new RpcException("Invalid session operation \"" + request.op() + "\"");
         };
     }
 
-    private Reply<RpcResponse<String>> create(SessionRequest request, Permissions rights) {
-        Session asked = request.session();
-        if (asked.node().isEmpty()) {
+    private Reply<RpcResponse<String>> create(SessionRequest request, Permissions permissions) {
+        Session requested = request.session();
+        if (requested.node().isEmpty()) {
             throw new RpcException("Must provide Node");
         }
-        new StoredPermissions(rights, consensus.snapshot()).requireOnNode(Resource.SESSION, Access.WRITE, asked.node());
-        String behavior = SessionRules.behavior(asked.behavior());
-        SessionRules.requireValidTtl(asked.ttl(), shortestTtl);
+        new StoredPermissions(permissions, consensus.snapshot())
+                .requireOnNode(Resource.SESSION, Access.WRITE, requested.node());
+        String behavior = SessionRules.behavior(requested.behavior());
+        SessionRules.requireValidTtl(requested.ttl(), minTtl);
         Session session = new Session(
                 unusedId(),
-                asked.name(),
-                asked.node(),
-                asked.lockDelay(),
+                requested.name(),
+                requested.node(),
+                requested.lockDelay(),
                 behavior,
-                asked.ttl(),
-                asked.nodeChecks(),
-                asked.serviceChecks(),
-                asked.checks(),
-                asked.raftIndex());
+                requested.ttl(),
+                requested.nodeChecks(),
+                requested.serviceChecks(),
+                requested.checks(),
+                requested.raftIndex());
         return propose(request, session).map(applied -> {
             expiry.renew(session);
-            return Answers.own(session.id());
+            return Responses.unshared(session.id());
         });
     }
 
-    private Reply<RpcResponse<String>> destroy(SessionRequest request, Permissions rights) {
+    private Reply<RpcResponse<String>> destroy(SessionRequest request, Permissions permissions) {
         String id = request.session().id();
         if (id.isEmpty()) {
             throw new RpcException("Must provide ID");
         }
         Session present = new GetSession(id).run(consensus.snapshot()).value();
         if (present != null) {
-            rights.require(Resource.SESSION, Access.WRITE, present.node());
+            permissions.require(Resource.SESSION, Access.WRITE, present.node());
         }
         return propose(request, request.session()).map(applied -> {
             expiry.forget(id);
-            return Answers.own("");
+            return Responses.unshared("");
         });
     }
 
     private Reply<Submission.Applied> propose(SessionRequest request, Session session) {
-        SessionRequest logged = new SessionRequest(request.datacenter(), request.op(), session, Answers.NO_TOKEN);
+        SessionRequest logged = new SessionRequest(request.datacenter(), request.op(), session, Responses.NO_TOKEN);
         return proposals.propose(MessageType.SESSION, logged, PREFIX);
     }
 

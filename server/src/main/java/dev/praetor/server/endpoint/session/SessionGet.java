@@ -4,10 +4,10 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.SessionSpecificRequest;
 import dev.praetor.model.session.IndexedSessions;
 import dev.praetor.model.session.Session;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.session.GetSession;
@@ -23,10 +23,10 @@ public final class SessionGet implements ServiceMethod<SessionSpecificRequest, I
     }
 
     @Override
-    public Reply<RpcResponse<IndexedSessions>> call(SessionSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedSessions>> call(SessionSpecificRequest request, Permissions permissions) {
         Read<Session, Session, IndexedSessions> read = Read.row(
                 new GetSession(SessionIds.of(request)),
                 (session, meta) -> new IndexedSessions(session == null ? null : List.of(session), meta));
-        return watches.read(read.seenBy(rights, AclFilters.SESSION), request.options());
+        return watches.read(read.seenBy(permissions, AclFilters.SESSION), request.options());
     }
 }

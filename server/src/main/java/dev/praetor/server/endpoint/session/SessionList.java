@@ -3,10 +3,10 @@ package dev.praetor.server.endpoint.session;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.SessionSpecificRequest;
 import dev.praetor.model.session.IndexedSessions;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.session.ListSessions;
@@ -21,9 +21,9 @@ public final class SessionList implements ServiceMethod<SessionSpecificRequest, 
     }
 
     @Override
-    public Reply<RpcResponse<IndexedSessions>> call(SessionSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedSessions>> call(SessionSpecificRequest request, Permissions permissions) {
         return watches.read(
-                Read.listing(new ListSessions(), IndexedSessions::new).seenBy(rights, AclFilters.SESSIONS),
+                Read.listing(new ListSessions(), IndexedSessions::new).seenBy(permissions, AclFilters.SESSIONS),
                 request.options());
     }
 }

@@ -4,14 +4,12 @@ import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
-import dev.praetor.server.ServerTools;
-import dev.praetor.server.leader.LockDelayTracker;
-import dev.praetor.server.leader.SessionTimers;
+import dev.praetor.protocol.SessionMethods;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.server.route.SessionMethods;
+import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.session.LockDelays;
 import java.util.UUID;
@@ -46,7 +44,7 @@ public final class SessionModule implements ServerModule {
                 _ -> new SessionTimers(
                         context.datacenter(),
                         consensus,
-                        tools.duties(),
+                        tools.leaderObserver(),
                         tools.clock(),
                         tools.timers(),
                         Tasks.guarded("session_ttl", tools.leaderExecutor())));
@@ -58,7 +56,7 @@ public final class SessionModule implements ServerModule {
                         context.proposals(),
                         expiry,
                         () -> UUID.randomUUID().toString(),
-                        context.settings().timings().shortestSessionTtl()));
+                        context.settings().timings().minSessionTtl()));
         registry.method(SessionMethods.GET, new SessionGet(watches));
         registry.method(SessionMethods.LIST, new SessionList(watches));
         registry.method(SessionMethods.NODE_SESSIONS, new SessionNodeSessions(watches));

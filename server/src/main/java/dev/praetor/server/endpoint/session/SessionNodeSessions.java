@@ -3,10 +3,10 @@ package dev.praetor.server.endpoint.session;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.session.IndexedSessions;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.session.ListNodeSessions;
@@ -21,10 +21,10 @@ public final class SessionNodeSessions implements ServiceMethod<NodeSpecificRequ
     }
 
     @Override
-    public Reply<RpcResponse<IndexedSessions>> call(NodeSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedSessions>> call(NodeSpecificRequest request, Permissions permissions) {
         return watches.read(
                 Read.row(new ListNodeSessions(request.node()), IndexedSessions::new)
-                        .seenBy(rights, AclFilters.SESSIONS),
+                        .seenBy(permissions, AclFilters.SESSIONS),
                 request.options());
     }
 }

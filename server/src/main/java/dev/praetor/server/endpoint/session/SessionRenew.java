@@ -8,10 +8,10 @@ import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.SessionSpecificRequest;
 import dev.praetor.model.session.IndexedSessions;
 import dev.praetor.model.session.Session;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.session.GetSession;
 import java.time.Duration;
@@ -30,15 +30,15 @@ public final class SessionRenew implements ServiceMethod<SessionSpecificRequest,
     }
 
     @Override
-    public Reply<RpcResponse<IndexedSessions>> call(SessionSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<IndexedSessions>> call(SessionSpecificRequest request, Permissions permissions) {
         Indexed<@Nullable Session> found = new GetSession(SessionIds.of(request)).run(consensus.snapshot());
         QueryMeta meta = new QueryMeta(Math.max(1, found.index()), Duration.ZERO, true, "", false, 0, false);
         Session session = found.value();
         if (session == null) {
-            return Reply.of(Answers.own(new IndexedSessions(null, meta)));
+            return Reply.of(Responses.unshared(new IndexedSessions(null, meta)));
         }
-        rights.require(Resource.SESSION, Access.WRITE, session.node());
+        permissions.require(Resource.SESSION, Access.WRITE, session.node());
         expiry.renew(session);
-        return Reply.of(Answers.own(new IndexedSessions(List.of(session), meta)));
+        return Reply.of(Responses.unshared(new IndexedSessions(List.of(session), meta)));
     }
 }

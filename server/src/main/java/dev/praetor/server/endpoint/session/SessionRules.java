@@ -4,16 +4,13 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.session.Session;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.RpcException;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Stateless session validation (semantics.md section 3, http-api.md row 87). */
 public final class SessionRules {
-
-    /** The default check of a session. */
-    public static final String SERF_HEALTH = HealthCheck.SERF_HEALTH;
 
     /** The default behavior: locks are released when the session is invalidated. */
     public static final String RELEASE = "release";
@@ -29,7 +26,7 @@ public final class SessionRules {
      * (semantics.md 3.1). Each list is {@code [serfHealth]} if the request omitted it, and {@code null} if the request
      * set it to {@code null}.
      */
-    public static Session settleChecks(Session session) {
+    public static Session normalizeChecks(Session session) {
         List<String> checks = orEmpty(session.checks());
         @Nullable List<String> nodeChecks = checks.isEmpty() ? List.of() : session.nodeChecks();
         if (nodeChecks == null || nodeChecks.isEmpty() || checks.equals(List.of(HealthCheck.SERF_HEALTH))) {
@@ -53,11 +50,11 @@ public final class SessionRules {
     }
 
     /** Validates a behavior and applies the default. */
-    static String behavior(String asked) {
-        return switch (asked) {
+    static String behavior(String requested) {
+        return switch (requested) {
             case "" -> RELEASE;
-            case RELEASE, DELETE -> asked;
-            default -> throw new RpcException("Invalid Behavior setting '" + asked + "'");
+            case RELEASE, DELETE -> requested;
+            default -> throw new RpcException("Invalid Behavior setting '" + requested + "'");
         };
     }
 

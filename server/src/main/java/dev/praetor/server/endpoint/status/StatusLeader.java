@@ -4,10 +4,10 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 
 /** Returns the leader's address, or an empty string if there is no known leader. */
 public final class StatusLeader implements ServiceMethod<DCSpecificRequest, String> {
@@ -19,13 +19,13 @@ public final class StatusLeader implements ServiceMethod<DCSpecificRequest, Stri
     }
 
     @Override
-    public Reply<RpcResponse<String>> call(DCSpecificRequest request, Permissions rights) {
+    public Reply<RpcResponse<String>> call(DCSpecificRequest request, Permissions permissions) {
         String leader = consensus.leadership().leaderId();
         for (Member member : consensus.members()) {
             if (member.id().equals(leader)) {
-                return Reply.of(Answers.own(member.address()));
+                return Reply.of(Responses.unshared(member.address()));
             }
         }
-        return Reply.of(Answers.own(""));
+        return Reply.of(Responses.unshared(""));
     }
 }

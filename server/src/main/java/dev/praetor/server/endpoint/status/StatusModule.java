@@ -1,10 +1,10 @@
 package dev.praetor.server.endpoint.status;
 
 import dev.praetor.consensus.Consensus;
+import dev.praetor.protocol.StatusMethods;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.server.route.StatusMethods;
 
 /** The status of the Raft cluster. */
 public final class StatusModule implements ServerModule {

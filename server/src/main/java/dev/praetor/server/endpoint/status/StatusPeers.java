@@ -4,10 +4,10 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import java.util.List;
 
 /** Returns the addresses of all Raft peers. */
@@ -20,8 +20,8 @@ public final class StatusPeers implements ServiceMethod<DCSpecificRequest, List<
     }
 
     @Override
-    public Reply<RpcResponse<List<String>>> call(DCSpecificRequest request, Permissions rights) {
-        return Reply.of(
-                Answers.own(consensus.members().stream().map(Member::address).toList()));
+    public Reply<RpcResponse<List<String>>> call(DCSpecificRequest request, Permissions permissions) {
+        return Reply.of(Responses.unshared(
+                consensus.members().stream().map(Member::address).toList()));
     }
 }

@@ -8,8 +8,8 @@ import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.model.txn.TxnResult;
 import dev.praetor.model.txn.TxnResultCodec;
 import dev.praetor.model.wire.JsonWriter;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.RpcException;
 import dev.praetor.state.kv.KeyRange;
 import dev.praetor.state.txn.TxnResults;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class TransactionResults {
 
     private static final int ESCAPE_BYTES = 6;
 
-    private final Permissions rights;
+    private final Permissions permissions;
     private final List<TxnResult> visible = new ArrayList<>();
     private @Nullable AllowedNames readableKeys;
     private long bytes;
@@ -43,8 +43,8 @@ final class TransactionResults {
      */
     record Visible(TxnResponse response, boolean filtered) {}
 
-    private TransactionResults(Permissions rights) {
-        this.rights = rights;
+    private TransactionResults(Permissions permissions) {
+        this.permissions = permissions;
     }
 
     /**
@@ -53,17 +53,17 @@ final class TransactionResults {
      * @param response as the state machine returns it
      * @throws RpcException if the remaining results exceed the limit
      */
-    static Visible visible(TxnResponse response, Permissions rights) {
+    static Visible visible(TxnResponse response, Permissions permissions) {
         if (!(response.results() instanceof TxnResults results)) {
             return new Visible(new TxnResponse(null, response.errors()), false);
         }
-        TransactionResults collector = new TransactionResults(rights);
+        TransactionResults collector = new TransactionResults(permissions);
         results.visit(collector::offer, collector::offer);
         return new Visible(new TxnResponse(collector.visible, null), collector.filtered);
     }
 
     private void offer(TxnResult result) {
-        if (reads(rights, result)) {
+        if (reads(permissions, result)) {
             add(result);
         } else {
             filtered = true;
@@ -72,7 +72,7 @@ final class TransactionResults {
 
     private void offer(KeyRange keys) {
         if (readableKeys == null) {
-            readableKeys = rights.authorizer().allowedNames(Resource.KEY, Access.READ);
+            readableKeys = permissions.authorizer().allowedNames(Resource.KEY, Access.READ);
         }
         filtered |= keys.forEach(readableKeys, entry -> add(new TxnResult(entry, null, null, null)));
     }
@@ -96,22 +96,25 @@ final class TransactionResults {
         return entry.value() == null ? size : size + (entry.value().length() + 2L) / 3 * 4;
     }
 
-    private static boolean reads(Permissions rights, TxnResult result) {
+    private static boolean reads(Permissions permissions, TxnResult result) {
         if (result.kv() != null) {
-            return rights.authorizer()
+            return permissions
+                    .authorizer()
                     .allows(Resource.KEY, Access.READ, result.kv().key().array());
         }
         if (result.node() != null) {
-            return rights.allows(Resource.NODE, Access.READ, result.node().node());
+            return permissions.allows(Resource.NODE, Access.READ, result.node().node());
         }
         if (result.service() != null) {
-            return rights.allows(Resource.SERVICE, Access.READ, result.service().service());
+            return permissions.allows(
+                    Resource.SERVICE, Access.READ, result.service().service());
         }
         if (result.check() != null) {
             String service = result.check().serviceName();
             return service.isEmpty()
-                    ? rights.allows(Resource.NODE, Access.READ, result.check().node())
-                    : rights.allows(Resource.SERVICE, Access.READ, service);
+                    ? permissions.allows(
+                            Resource.NODE, Access.READ, result.check().node())
+                    : permissions.allows(Resource.SERVICE, Access.READ, service);
         }
         return true;
     }

@@ -17,13 +17,13 @@ import dev.praetor.model.txn.TxnNodeOp;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnServiceOp;
 import dev.praetor.model.txn.TxnSessionOp;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.endpoint.catalog.NodeRules;
 import dev.praetor.server.endpoint.catalog.ServiceRules;
 import dev.praetor.server.endpoint.kv.KeyPermissions;
-import dev.praetor.server.route.RpcException;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.session.GetSession;
@@ -70,23 +70,23 @@ final class TransactionRules {
     record Prepared(List<TxnOp> operations, List<TxnError> errors) {}
 
     /** Checks each operation against the state that the earlier ones leave behind. */
-    Prepared prepare(@Nullable List<TxnOp> operations, Permissions rights, StateSnapshot state) {
+    Prepared prepare(@Nullable List<TxnOp> operations, Permissions permissions, StateSnapshot state) {
         if (operations == null) {
             return new Prepared(List.of(), List.of());
         }
         List<TxnOp> prepared = new ArrayList<>(operations.size());
         List<TxnError> errors = new ArrayList<>(0);
         DryRun dryRun = new DryRun(state);
-        boolean restricted = !writesWholeCatalog(rights.authorizer());
+        boolean restricted = !writesWholeCatalog(permissions.authorizer());
         for (int index = 0; index < operations.size(); index++) {
             try {
-                TxnOp operation = prepare(operations.get(index), new StoredPermissions(rights, dryRun.state()));
+                TxnOp operation = prepare(operations.get(index), new StoredPermissions(permissions, dryRun.state()));
                 prepared.add(operation);
                 if (restricted) {
                     dryRun.assume(operation);
                 }
-            } catch (RpcException fault) {
-                errors.add(new TxnError(index, String.valueOf(fault.getMessage())));
+            } catch (RpcException error) {
+                errors.add(new TxnError(index, String.valueOf(error.getMessage())));
             }
         }
         return new Prepared(List.copyOf(prepared), List.copyOf(errors));
@@ -100,7 +100,7 @@ final class TransactionRules {
     /** If an operation sets several types, the first one runs. */
     private TxnOp prepare(TxnOp operation, StoredPermissions stored) {
         if (operation.kv() != null) {
-            requireValid(operation.kv(), stored.rights());
+            requireValid(operation.kv(), stored.permissions());
             return operation;
         }
         if (operation.node() != null) {
@@ -119,14 +119,14 @@ final class TransactionRules {
         return operation;
     }
 
-    private void requireValid(TxnKVOp operation, Permissions rights) {
+    private void requireValid(TxnKVOp operation, Permissions permissions) {
         DirEntry entry = operation.dirEnt();
         String verb = operation.verb();
         if (entry.key().isEmpty() && !verb.equals(DELETE_TREE)) {
             throw new RpcException("Must provide key");
         }
         requireKnown(KEY_VERBS, verb, "KV");
-        KeyPermissions.requireChange(rights, verb, entry.key());
+        KeyPermissions.requireChange(permissions, verb, entry.key());
         if (verb.equals(LOCK) && lockDelays.remaining(entry.key()).isPositive()) {
             throw new RpcException(
                     "failed to lock key " + GoQuote.quote(entry.key().array()) + " due to lock delay");
@@ -167,7 +167,7 @@ final class TransactionRules {
         if (check.serviceId().isEmpty()) {
             stored.requireOnNode(Resource.NODE, Access.WRITE, check.node());
         } else {
-            stored.rights().require(Resource.SERVICE, Access.WRITE, check.serviceName());
+            stored.permissions().require(Resource.SERVICE, Access.WRITE, check.serviceName());
             if (SETTING_VERBS.contains(operation.verb())) {
                 requireOwner(check, stored);
             }
@@ -180,7 +180,7 @@ final class TransactionRules {
     private static void requireOwner(HealthCheck check, StoredPermissions stored) {
         stored.requireInstance(check.node(), check.serviceId());
         if (CatalogReads.service(stored.state(), check.node(), check.serviceId()) == null
-                && !writesWholeCatalog(stored.rights().authorizer())) {
+                && !writesWholeCatalog(stored.permissions().authorizer())) {
             // Left to the state machine, the check could join an instance that is registered in the meantime.
             boolean hasNode = CatalogReads.node(stored.state(), check.node()) != null;
             throw new RpcException(hasNode ? "Missing service registration" : "Missing node registration");

@@ -2,18 +2,18 @@ package dev.praetor.server.endpoint.txn;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Submission;
-import dev.praetor.model.request.TxnRequest;
 import dev.praetor.model.txn.TxnOp;
+import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.txn.TxnResponse;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.command.MessageType;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.txn.DryRun;
 
 /** Runs a write transaction atomically. Failed operations are reported in the response and do not fail the call. */
@@ -30,20 +30,20 @@ public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
     }
 
     @Override
-    public Reply<RpcResponse<TxnResponse>> call(TxnRequest request, Permissions rights) {
+    public Reply<RpcResponse<TxnResponse>> call(TxnRequest request, Permissions permissions) {
         StateSnapshot state = proposals.state();
-        TransactionRules.Prepared prepared = rules.prepare(request.ops(), rights, state);
+        TransactionRules.Prepared prepared = rules.prepare(request.ops(), permissions, state);
         if (!prepared.errors().isEmpty()) {
-            return Reply.of(Answers.own(new TxnResponse(null, prepared.errors())));
+            return Reply.of(Responses.unshared(new TxnResponse(null, prepared.errors())));
         }
         if (prepared.operations().stream().anyMatch(TxnApply::returnsStoredData)) {
             // Reject a response that is too large while nothing is written yet.
-            TransactionResults.visible(DryRun.response(state, prepared.operations()), rights);
+            TransactionResults.visible(DryRun.response(state, prepared.operations()), permissions);
         }
-        TxnRequest logged = new TxnRequest(request.datacenter(), prepared.operations(), Answers.NO_TOKEN);
+        TxnRequest logged = new TxnRequest(request.datacenter(), prepared.operations(), Responses.NO_TOKEN);
         return proposals
                 .propose(MessageType.TXN, logged, "raft apply failed: ")
-                .map(applied -> Answers.own(visible(response(applied), rights)));
+                .map(applied -> Responses.unshared(visible(response(applied), permissions)));
     }
 
     /** Whether an operation's result can be much larger than the operation. A check's result has its service's tags. */
@@ -57,9 +57,9 @@ public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
         return operation.service() != null ? operation.service().verb().equals(GET) : operation.check() != null;
     }
 
-    private static TxnResponse visible(TxnResponse applied, Permissions rights) {
+    private static TxnResponse visible(TxnResponse applied, Permissions permissions) {
         try {
-            return TransactionResults.visible(applied, rights).response();
+            return TransactionResults.visible(applied, permissions).response();
         } catch (RpcException tooLarge) {
             // Concurrent writes grew the results after the dry run.
             throw new RpcException("The transaction was applied. " + tooLarge.getMessage());

@@ -1,10 +1,10 @@
 package dev.praetor.server.endpoint.txn;
 
+import dev.praetor.protocol.TxnMethods;
 import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.server.route.TxnMethods;
 
 /** Transactions. */
 public final class TxnModule implements ServerModule {

@@ -3,14 +3,14 @@ package dev.praetor.server.endpoint.txn;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.request.QueryMeta;
-import dev.praetor.model.request.TxnReadRequest;
+import dev.praetor.model.txn.TxnReadRequest;
 import dev.praetor.model.txn.TxnReadResponse;
 import dev.praetor.model.txn.TxnResponse;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.endpoint.Answers;
+import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.LockDelays;
-import dev.praetor.server.route.RpcResponse;
-import dev.praetor.server.route.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.watch.MetaSource;
 import dev.praetor.state.txn.ReadTransaction;
 import java.time.Duration;
@@ -31,21 +31,21 @@ public final class TxnRead implements ServiceMethod<TxnReadRequest, TxnReadRespo
     }
 
     @Override
-    public Reply<RpcResponse<TxnReadResponse>> call(TxnReadRequest request, Permissions rights) {
-        TransactionRules.Prepared prepared = rules.prepare(request.ops(), rights, consensus.snapshot());
+    public Reply<RpcResponse<TxnReadResponse>> call(TxnReadRequest request, Permissions permissions) {
+        TransactionRules.Prepared prepared = rules.prepare(request.ops(), permissions, consensus.snapshot());
         if (!prepared.errors().isEmpty()) {
-            return Reply.of(Answers.own(new TxnReadResponse(new TxnResponse(null, prepared.errors()), REFUSED)));
+            return Reply.of(Responses.unshared(new TxnReadResponse(new TxnResponse(null, prepared.errors()), REFUSED)));
         }
         if (request.options().requireConsistent()) {
-            return consensus.readIndex().map(confirmed -> run(prepared, rights));
+            return consensus.readIndex().map(confirmed -> run(prepared, permissions));
         }
-        return Reply.of(run(prepared, rights));
+        return Reply.of(run(prepared, permissions));
     }
 
-    private RpcResponse<TxnReadResponse> run(TransactionRules.Prepared prepared, Permissions rights) {
+    private RpcResponse<TxnReadResponse> run(TransactionRules.Prepared prepared, Permissions permissions) {
         TxnResponse response = ReadTransaction.run(consensus.snapshot(), prepared.operations());
-        TransactionResults.Visible visible = TransactionResults.visible(response, rights);
-        return Answers.own(new TxnReadResponse(
-                visible.response(), meta.meta(1).filteredByAcls(visible.filtered() && rights.isNamed())));
+        TransactionResults.Visible visible = TransactionResults.visible(response, permissions);
+        return Responses.unshared(new TxnReadResponse(
+                visible.response(), meta.meta(1).filteredByAcls(visible.filtered() && permissions.hasToken())));
     }
 }

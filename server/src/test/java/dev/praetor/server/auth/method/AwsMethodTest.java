@@ -43,7 +43,7 @@ final class AwsMethodTest {
 
     @AfterEach
     void nothingWentToTheHostInTheToken() {
-        assertThat(signedFor.asked()).isEmpty();
+        assertThat(signedFor.requested()).isEmpty();
         aws.close();
         signedFor.close();
     }
@@ -54,11 +54,11 @@ final class AwsMethodTest {
     }
 
     private void answerSts(String xml) {
-        aws.answer("/", 200, "text/xml", xml);
+        aws.response("/", 200, "text/xml", xml);
     }
 
     private void answerRole(String arn, String id) {
-        aws.answer(
+        aws.response(
                 "/iam",
                 200,
                 "text/xml",
@@ -72,7 +72,7 @@ final class AwsMethodTest {
                 new HashMap<>(Map.of("STSEndpoint", aws.url(), "IAMEndpoint", aws.url()));
         config.put("BoundIAMPrincipalARNs", List.of(USER, "arn:aws:iam::1234567890:role/my-role"));
         config.putAll(more);
-        return AuthMethods.of("aws-iam", config, TestTools.make());
+        return AuthMethods.of("aws-iam", config, TestTools.create());
     }
 
     private AuthMethod detailed() throws MethodException {
@@ -117,19 +117,20 @@ final class AwsMethodTest {
 
         assertThat(identity.projected())
                 .isEqualTo(Map.of("entity_name", "bob", "entity_id", "AIDA", "account_id", "1234567890"));
-        assertThat(aws.asked()).hasSize(1);
-        SmallServer.Asked asked = aws.asked().getFirst();
-        assertThat(asked.method()).isEqualTo("POST");
-        assertThat(asked.body()).isEqualTo(GET_CALLER_IDENTITY);
-        assertThat(asked.headers().get("Host")).containsExactly(signedFor.url().substring("http://".length()));
-        assertThat(asked.headers().get("X-Amz-Date")).containsExactly("today");
-        assertThat(asked.headers().get("Foo")).containsExactly("a", "b");
-        assertThat(asked.headers()).doesNotContainKey("Transfer-encoding");
+        assertThat(aws.requested()).hasSize(1);
+        SmallServer.Asked requested = aws.requested().getFirst();
+        assertThat(requested.method()).isEqualTo("POST");
+        assertThat(requested.body()).isEqualTo(GET_CALLER_IDENTITY);
+        assertThat(requested.headers().get("Host"))
+                .containsExactly(signedFor.url().substring("http://".length()));
+        assertThat(requested.headers().get("X-Amz-Date")).containsExactly("today");
+        assertThat(requested.headers().get("Foo")).containsExactly("a", "b");
+        assertThat(requested.headers()).doesNotContainKey("Transfer-encoding");
     }
 
     @Test
     void keepsPathAndQueryThatWereSigned() throws MethodException {
-        aws.answer("/base/p/a%20th?x=1&y=%2f", 403, "text/xml", "<e/>");
+        aws.response("/base/p/a%20th?x=1&y=%2f", 403, "text/xml", "<e/>");
         AuthMethod method = method(Map.of("STSEndpoint", aws.url() + "/base/"));
 
         assertThatThrownBy(() -> method.login(
@@ -143,12 +144,12 @@ final class AwsMethodTest {
 
         assertThatThrownBy(() -> method.login(token("")))
                 .hasMessage("invalid request URL \"" + signedFor.url() + "\": not an AWS sts endpoint");
-        assertThat(aws.asked()).isEmpty();
+        assertThat(aws.requested()).isEmpty();
     }
 
     @Test
     void followsNoRedirect() throws MethodException {
-        aws.answer(
+        aws.response(
                 "/",
                 new SmallServer.Given(
                         307, Map.of("Content-Type", "text/xml", "Location", signedFor.url() + "/"), "<moved/>"));
@@ -205,7 +206,7 @@ final class AwsMethodTest {
             })
     void rejectsMalformedTokens(String token, String text) {
         assertThatThrownBy(() -> method(Map.of()).login(token)).hasMessage(text);
-        assertThat(aws.asked()).isEmpty();
+        assertThat(aws.requested()).isEmpty();
     }
 
     @ParameterizedTest
@@ -221,7 +222,7 @@ final class AwsMethodTest {
     void rejectsInvalidHeaders(String headers, String text) {
         assertThatThrownBy(() -> method(Map.of()).login(token("POST", signedFor.url(), headers, GET_CALLER_IDENTITY)))
                 .hasMessage(text);
-        assertThat(aws.asked()).isEmpty();
+        assertThat(aws.requested()).isEmpty();
     }
 
     @Test
@@ -231,7 +232,7 @@ final class AwsMethodTest {
                         + aws.url() + "/\": net/http: invalid header field value for \"Foo\"");
         assertThatThrownBy(() -> method(Map.of()).login(token("'Fo o':['a']")))
                 .hasMessageEndingWith("net/http: invalid header field name \"Fo o\"");
-        assertThat(aws.asked()).isEmpty();
+        assertThat(aws.requested()).isEmpty();
     }
 
     @Test
@@ -259,7 +260,7 @@ final class AwsMethodTest {
     void rejectsOtherActions(String body, String text) {
         assertThatThrownBy(() -> method(Map.of()).login(token("POST", signedFor.url(), "{}", body)))
                 .hasMessage("iam_request_body error: " + text);
-        assertThat(aws.asked()).isEmpty();
+        assertThat(aws.requested()).isEmpty();
     }
 
     @Test
@@ -278,7 +279,7 @@ final class AwsMethodTest {
     @Test
     void rejectsMalformedResponses() throws MethodException {
         AuthMethod method = method(Map.of());
-        aws.answer("/", 200, "application/xml", "<x/>");
+        aws.response("/", 200, "application/xml", "<x/>");
         assertThatThrownBy(() -> method.login(token(""))).hasMessage("response body is invalid");
         for (String xml : List.of("nope", "<x/>", "<GetCallerIdentityResponse>")) {
             answerSts(xml);
@@ -293,11 +294,11 @@ final class AwsMethodTest {
 
     @Test
     void retriesUpToMaxRetries() throws MethodException {
-        aws.answer("/", 503, "text/xml", "<busy/>");
+        aws.response("/", 503, "text/xml", "<busy/>");
 
         assertThatThrownBy(() -> method(Map.of("MaxRetries", 1)).login(token("")))
                 .hasMessage("error making request: POST " + aws.url() + "/ giving up after 2 attempt(s)");
-        assertThat(aws.asked()).hasSize(2);
+        assertThat(aws.requested()).hasSize(2);
     }
 
     @Test
@@ -314,7 +315,7 @@ final class AwsMethodTest {
                 .hasMessage("server id header wasn't signed");
         assertThatThrownBy(() -> method.login(token(name + ":['srv'],'Authorization':['SignedHeaders=host, x']")))
                 .hasMessage("header wasn't signed");
-        assertThat(aws.asked()).isEmpty();
+        assertThat(aws.requested()).isEmpty();
         assertThatCode(() -> method.login(token(name + ":['srv']," + AUTHORIZATION)))
                 .doesNotThrowAnyException();
     }
@@ -332,8 +333,8 @@ final class AwsMethodTest {
                 .containsEntry("entity_tags.none", "")
                 .doesNotContainKey("entity_tags.x");
         assertThat(identity.selectable()).containsEntry("entity_tags", Map.of("env", "prod", "none", ""));
-        assertThat(aws.asked()).extracting(SmallServer.Asked::path).containsExactly("/", "/iam");
-        assertThat(aws.asked().getLast().headers().getFirst("X-Amz-Date")).isEqualTo("today");
+        assertThat(aws.requested()).extracting(SmallServer.Asked::path).containsExactly("/", "/iam");
+        assertThat(aws.requested().getLast().headers().getFirst("X-Amz-Date")).isEqualTo("today");
     }
 
     @Test
@@ -347,11 +348,11 @@ final class AwsMethodTest {
         assertThatThrownBy(() -> detailed().login(token))
                 .hasMessage("IAM principal arn:aws:iam::1234567890:role/else/my-role is not trusted");
 
-        aws.answer("/iam", 200, "text/xml", "<GetUserResponse/>");
+        aws.response("/iam", 200, "text/xml", "<GetUserResponse/>");
         assertThatThrownBy(() -> detailed().login(token))
                 .hasMessage("error parsing IAM response: expected element type <GetRoleResponse> but have "
                         + "<GetUserResponse>");
-        aws.answer("/iam", 200, "text/xml", "<GetRoleResponse/>");
+        aws.response("/iam", 200, "text/xml", "<GetRoleResponse/>");
         assertThatThrownBy(() -> detailed().login(token))
                 .hasMessage("error parsing IAM response: received 0 identities in GetRole response but expected 1");
     }
@@ -368,7 +369,7 @@ final class AwsMethodTest {
         assertThatThrownBy(() -> detailed().login(detailedToken(body)))
                 .hasMessage("iam_request_headers[\"X-Consul-IAM-GetEntity-Body\"] error: invalid request body \"" + body
                         + "\"");
-        assertThat(aws.asked()).isEmpty();
+        assertThat(aws.requested()).isEmpty();
     }
 
     @Test

@@ -186,17 +186,17 @@ final class BindingsTest {
 
     @Test
     void checksTemplatedPolicies() {
-        String fault = "Invalid Binding Rule: invalid BindName or BindVars: failed to validate bindType "
+        String error = "Invalid Binding Rule: invalid BindName or BindVars: failed to validate bindType "
                 + "\"templated-policy\": ";
         assertThatCode(() -> check("", "templated-policy", "builtin/service", "${value.user}"))
                 .doesNotThrowAnyException();
         assertThatThrownBy(() -> check("", "templated-policy", "${value.user}", "x"))
-                .hasMessage(fault + "Bind name for templated-policy bind type does not match existing template name: "
+                .hasMessage(error + "Bind name for templated-policy bind type does not match existing template name: "
                         + "${value.user}");
         assertThatThrownBy(() -> check("", "templated-policy", "builtin/service", null))
-                .hasMessageStartingWith(fault + "templated policy failed validation: 1 error occurred:");
+                .hasMessageStartingWith(error + "templated policy failed validation: 1 error occurred:");
         assertThatThrownBy(() -> check("", "templated-policy", "builtin/service", "${value.nope}"))
-                .hasMessage(fault + "failed to interpret templated policy variables: "
+                .hasMessage(error + "failed to interpret templated policy variables: "
                         + "1:3: unknown variable accessed: value.nope");
     }
 }

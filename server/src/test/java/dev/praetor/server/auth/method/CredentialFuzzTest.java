@@ -72,7 +72,7 @@ final class CredentialFuzzTest {
                         "BoundAudiences", "a",
                         "ClaimMappings", Map.of("sub", "user", "/meta/env/0/a~1b", "env"),
                         "ListClaimMappings", Map.of("groups", "groups")),
-                TestTools.make());
+                TestTools.create());
     }
 
     @Test
@@ -107,7 +107,7 @@ final class CredentialFuzzTest {
         AuthMethod method = AuthMethods.of(
                 "aws-iam",
                 Map.of("BoundIAMPrincipalARNs", "arn:aws:iam::1:user/*", "EnableIAMEntityDetails", true),
-                TestTools.make());
+                TestTools.create());
         String inner = "{\\\"X-Amz-Date\\\":[\\\"today\\\"]}";
         String headers = "{\"X-Amz-Date\":[\"today\"],\"X-Consul-Iam-Getentity-Method\":[\"POST\"],"
                 + "\"X-Consul-Iam-Getentity-Url\":[\"http://127.0.0.1/iam\"],\"X-Consul-Iam-Getentity-Headers\":[\""
@@ -132,7 +132,7 @@ final class CredentialFuzzTest {
     @Test
     void handlesArbitraryResponses() {
         String keys = "{\"keys\":[" + SIGNER.jwk("a") + "," + Signer.of("ES256").jwk("b") + "]}";
-        String answer = "HTTP/1.1 200 OK\r\n"
+        String response = "HTTP/1.1 200 OK\r\n"
                 + "Content-Type: text/xml\r\n"
                 + "Transfer-Encoding: chunked\r\n\r\n"
                 + "5\r\n"
@@ -143,7 +143,7 @@ final class CredentialFuzzTest {
         for (int round = 0; round < 1_000; round++) {
             String set = mutated(keys);
             succeeds(set, () -> TrustedKey.ofSet(set.getBytes(StandardCharsets.UTF_8)));
-            String message = mutated(round % 2 == 0 ? answer : other);
+            String message = mutated(round % 2 == 0 ? response : other);
             succeeds(
                     message,
                     () -> WebResponse.read(new ByteArrayInputStream(message.getBytes(StandardCharsets.UTF_8))));

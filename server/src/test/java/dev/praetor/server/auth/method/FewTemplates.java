@@ -11,7 +11,7 @@ final class FewTemplates implements Templates {
     }
 
     @Override
-    public @Nullable String fault(String template, @Nullable String variable) {
+    public @Nullable String error(String template, @Nullable String variable) {
         if (template.equals("builtin/dns")) {
             return null;
         }

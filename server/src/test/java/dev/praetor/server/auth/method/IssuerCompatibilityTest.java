@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
-import dev.praetor.base.tls.FreshAuthority;
+import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.PemText;
-import dev.praetor.base.tls.SystemAuthorities;
+import dev.praetor.base.tls.SystemCas;
 import dev.praetor.server.auth.method.SmallServer.Given;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -56,7 +56,7 @@ final class IssuerCompatibilityTest {
         return AuthMethods.of(
                 "jwt",
                 Map.of(setting, value, "ClaimMappings", Map.of("sub", "user")),
-                new MethodTools(clock, new ManualTimers(clock), ProxySettings.NONE, SystemAuthorities.of(environment)));
+                new MethodTools(clock, new ManualTimers(clock), ProxySettings.NONE, SystemCas.of(environment)));
     }
 
     private static void assertLogsIn(AuthMethod method, String token) throws MethodException {
@@ -82,7 +82,7 @@ final class IssuerCompatibilityTest {
 
     @Test
     void acceptsTheMediaTypeOfKubernetes() throws MethodException {
-        server.answer(
+        server.response(
                 "/keys",
                 request -> request.headers().getFirst("Accept").contains("*/*")
                         ? new Given(200, Map.of("Content-Type", "application/jwk-set+json"), KEYS)
@@ -93,8 +93,8 @@ final class IssuerCompatibilityTest {
 
     @Test
     void followsRelativeRedirects() throws MethodException {
-        server.answer("/a/b/old", new Given(302, Map.of("Location", "new"), ""));
-        server.answer("/a/b/new", new Given(308, Map.of("Location", "../../keys"), ""));
+        server.response("/a/b/old", new Given(302, Map.of("Location", "new"), ""));
+        server.response("/a/b/new", new Given(308, Map.of("Location", "../../keys"), ""));
 
         assertLogsIn(method("JWKSURL", server.url() + "/a/b/old"), TOKEN);
     }
@@ -110,19 +110,19 @@ final class IssuerCompatibilityTest {
     void decompressesKeysUpToTheLimit() throws Exception {
         String url = server.url() + "/keys";
         String largest = KEYS + " ".repeat(WebResponse.MAX_BODY_BYTES - KEYS.length());
-        server.answer("/keys", gzipped(largest.getBytes(UTF_8)));
+        server.response("/keys", gzipped(largest.getBytes(UTF_8)));
         assertLogsIn(method("JWKSURL", url), TOKEN);
 
-        server.answer("/keys", gzipped((largest + " ").getBytes(UTF_8)));
+        server.response("/keys", gzipped((largest + " ").getBytes(UTF_8)));
         assertThatThrownBy(() -> method("JWKSURL", url)).hasMessageEndingWith("more than 1048576 bytes");
 
-        server.answer("/keys", new Given(200, Map.of("Content-Encoding", "gzip"), KEYS));
+        server.response("/keys", new Given(200, Map.of("Content-Encoding", "gzip"), KEYS));
         assertThatThrownBy(() -> method("JWKSURL", url)).hasMessageEndingWith("gzip: invalid response body");
     }
 
     @Test
     void quotesOnlyTheStartOfALargeErrorPage() {
-        server.answer("/keys", 500, "text/html", "x".repeat(500_000));
+        server.response("/keys", 500, "text/html", "x".repeat(500_000));
 
         assertThatThrownBy(() -> method("JWKSURL", server.url() + "/keys"))
                 .hasMessageEndingWith("Error " + "x".repeat(1024) + "...");
@@ -132,16 +132,16 @@ final class IssuerCompatibilityTest {
     void sendsThePasswordOfTheUrlOnlyToItsOrigin() throws Exception {
         try (SmallServer other = SmallServer.start()) {
             other.answerJson("/keys", KEYS);
-            server.answer("/first", new Given(302, Map.of("Location", server.url() + "/second"), ""));
-            server.answer("/second", new Given(302, Map.of("Location", other.url() + "/keys"), ""));
+            server.response("/first", new Given(302, Map.of("Location", server.url() + "/second"), ""));
+            server.response("/second", new Given(302, Map.of("Location", other.url() + "/keys"), ""));
 
             assertLogsIn(method("JWKSURL", server.url().replace("//", "//u:p%2F+ä@") + "/first"), TOKEN);
 
             String basic = "Basic " + Base64.getEncoder().encodeToString("u:p/+ä".getBytes(UTF_8));
-            assertThat(server.asked())
+            assertThat(server.requested())
                     .extracting(request -> request.headers().getFirst("Authorization"))
                     .containsExactly(basic, basic);
-            assertThat(other.asked().getFirst().headers().containsKey("Authorization"))
+            assertThat(other.requested().getFirst().headers().containsKey("Authorization"))
                     .isFalse();
         }
     }
@@ -172,7 +172,7 @@ final class IssuerCompatibilityTest {
     @ParameterizedTest
     @ValueSource(strings = {"SSL_CERT_FILE", "SSL_CERT_DIR"})
     void trustsTheSystemCas(String variable, @TempDir Path directory) throws Exception {
-        FreshAuthority authority = new FreshAuthority("system");
+        EphemeralCa authority = new EphemeralCa("system");
         Path file = Files.writeString(directory.resolve("ca.pem"), PemText.of(authority.certificate()));
         environment.put(variable, variable.endsWith("FILE") ? file.toString() : "/missing:" + directory);
         try (SmallServer secure = SmallServer.start(authority)) {
@@ -185,8 +185,8 @@ final class IssuerCompatibilityTest {
     @Test
     void acceptsACertificateWithAnEd25519Key() throws Exception {
         Signer signer = Signer.of("EdDSA");
-        String certificate = PemText.of(new FreshAuthority("ca")
-                .sign(FreshAuthority.content("issuer").build(), signer.keys().getPublic()));
+        String certificate = PemText.of(new EphemeralCa("ca")
+                .sign(EphemeralCa.content("issuer").build(), signer.keys().getPublic()));
 
         assertLogsIn(
                 method("JWTValidationPubKeys", List.of(certificate)),
@@ -219,7 +219,7 @@ final class IssuerCompatibilityTest {
     @ParameterizedTest
     @CsvSource({"public, 300", "'public, Max-Age=60', 60", "max-age=0, 1", "no-store, 1", "max-age=99999999999, 3600"})
     void stopsTrustingAWithdrawnKeyWhenTheCacheExpires(String cacheControl, int seconds) throws MethodException {
-        server.answer("/keys", new Given(200, Map.of("Cache-Control", cacheControl), KEYS));
+        server.response("/keys", new Given(200, Map.of("Cache-Control", cacheControl), KEYS));
         AuthMethod method = method("JWKSURL", server.url() + "/keys");
         server.answerJson("/keys", "{\"keys\":[]}");
 
@@ -232,12 +232,12 @@ final class IssuerCompatibilityTest {
     @Test
     void keepsExpiredKeysWhileTheIssuerIsDown() throws MethodException {
         AuthMethod method = method("JWKSURL", server.url() + "/keys");
-        server.answer("/keys", 503, "", "down");
+        server.response("/keys", 503, "", "down");
         clock.advance(Duration.ofHours(2));
 
         assertLogsIn(method, TOKEN);
         assertLogsIn(method, TOKEN);
-        assertThat(server.asked()).hasSize(2);
+        assertThat(server.requested()).hasSize(2);
 
         server.answerJson("/keys", "{\"keys\":[]}");
         clock.advance(Duration.ofSeconds(30));

@@ -17,10 +17,10 @@ final class JwtConfigTest {
     private static final String KEY = "\"" + Signer.of("ES256").pem().replace("\n", "\\n") + "\"";
 
     @SuppressWarnings("unchecked") // the JSON is an object
-    private static void make(String config) throws MethodException {
+    private static void create(String config) throws MethodException {
         String json = config.replace("@key", KEY).replace('\'', '"');
         AuthMethods.of(
-                "jwt", (Map<String, Object>) JsonTree.parse(json.getBytes(StandardCharsets.UTF_8)), TestTools.make());
+                "jwt", (Map<String, Object>) JsonTree.parse(json.getBytes(StandardCharsets.UTF_8)), TestTools.create());
     }
 
     @ParameterizedTest
@@ -38,7 +38,7 @@ final class JwtConfigTest {
                 "{'JWTValidationPubKeys':[@key],'JWTSupportedAlgs':['RS256','ES512']}",
             })
     void acceptsTheSameConfigsAsConsul(String config) {
-        assertThatCode(() -> make(config)).doesNotThrowAnyException();
+        assertThatCode(() -> create(config)).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
@@ -64,7 +64,7 @@ final class JwtConfigTest {
                         + " multiple mappings for key \"n\"",
             })
     void rejectsInconsistentSettings(String config, String text) {
-        assertThatThrownBy(() -> make(config)).hasMessage(text);
+        assertThatThrownBy(() -> create(config)).hasMessage(text);
     }
 
     @ParameterizedTest
@@ -87,13 +87,13 @@ final class JwtConfigTest {
                         + " '[]interface {}', value: '[1]'",
             })
     void reportsTypeErrors(String field, String text) {
-        assertThatThrownBy(() -> make("{'JWTValidationPubKeys':[@key]," + field + "}"))
+        assertThatThrownBy(() -> create("{'JWTValidationPubKeys':[@key]," + field + "}"))
                 .hasMessage("error decoding config: 1 error(s) decoding:\n\n* " + text);
     }
 
     @Test
     void reportsAllTypeErrorsSorted() {
-        assertThatThrownBy(() -> make("{'q':1,'ClockSkewLeeway':'x','BoundIssuer':{'a':1}}"))
+        assertThatThrownBy(() -> create("{'q':1,'ClockSkewLeeway':'x','BoundIssuer':{'a':1}}"))
                 .hasMessage("error decoding config: 3 error(s) decoding:\n\n"
                         + "* '' has invalid keys: q\n"
                         + "* 'BoundIssuer' expected type 'string', got unconvertible type 'map[string]interface {}', "
@@ -104,19 +104,19 @@ final class JwtConfigTest {
     @Test
     void rejectsMalformedKeys() {
         String where = "error parsing public key JWTValidationPubKeys[1]: ";
-        assertThatThrownBy(() -> make("{'JWTValidationPubKeys':[@key,'zzz']}"))
+        assertThatThrownBy(() -> create("{'JWTValidationPubKeys':[@key,'zzz']}"))
                 .hasMessage(where + "data does not contain any valid RSA, ECDSA, or ED25519 public keys");
-        assertThatThrownBy(() -> make("{'JWTValidationPubKeys':[@key,'-----BEGIN PUBLIC KEY-----\\nAAAA\\n"
+        assertThatThrownBy(() -> create("{'JWTValidationPubKeys':[@key,'-----BEGIN PUBLIC KEY-----\\nAAAA\\n"
                         + "-----END PUBLIC KEY-----\\n']}"))
                 .hasMessage(where + "x509: malformed certificate");
-        assertThatThrownBy(() -> make("{'JWTValidationPubKeys':[@key,'-----BEGIN PUBLIC KEY-----\\nMAMCAQE=\\n"
+        assertThatThrownBy(() -> create("{'JWTValidationPubKeys':[@key,'-----BEGIN PUBLIC KEY-----\\nMAMCAQE=\\n"
                         + "-----END PUBLIC KEY-----\\n']}"))
                 .hasMessage(where + "x509: malformed tbs certificate");
     }
 
     @Test
     void rejectsUnknownMethodTypes() {
-        assertThatThrownBy(() -> AuthMethods.of("oidc", Map.of(), TestTools.make()))
+        assertThatThrownBy(() -> AuthMethods.of("oidc", Map.of(), TestTools.create()))
                 .hasMessage("Type should be one of: [aws-iam jwt kubernetes]");
     }
 }

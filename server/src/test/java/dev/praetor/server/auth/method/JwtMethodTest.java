@@ -28,7 +28,7 @@ final class JwtMethodTest {
     private static AuthMethod method(Map<String, @Nullable Object> more) throws MethodException {
         Map<String, @Nullable Object> config = new HashMap<>(more);
         config.putIfAbsent("JWTValidationPubKeys", List.of(SIGNER.pem()));
-        return AuthMethods.of("jwt", config, TestTools.make());
+        return AuthMethods.of("jwt", config, TestTools.create());
     }
 
     private static String resource(String name) throws IOException {
@@ -112,13 +112,13 @@ final class JwtMethodTest {
                 "{'exp':-5}                     | token is expired (exp)",
                 "{'exp':1767229600,'iat':1767226200} | token not valid yet (nbf)",
             })
-    void allowsClockSkew(String claims, String fault) throws MethodException {
+    void allowsClockSkew(String claims, String error) throws MethodException {
         AuthMethod method = method(Map.of());
-        if (fault.isEmpty()) {
+        if (error.isEmpty()) {
             assertThatCode(() -> method.login(token(claims))).doesNotThrowAnyException();
         } else {
             assertThatThrownBy(() -> method.login(token(claims)))
-                    .hasMessage("error validating claims: go-jose/go-jose/jwt: validation failed, " + fault);
+                    .hasMessage("error validating claims: go-jose/go-jose/jwt: validation failed, " + error);
         }
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.praetor.base.tls.FreshAuthority;
+import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.PemText;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,7 +20,7 @@ final class KubernetesMethodTest {
 
     private static final String REVIEWS = "/apis/authentication.k8s.io/v1/tokenreviews";
     private static final String ACCOUNT = "/api/v1/namespaces/default/serviceaccounts/demo";
-    private static final FreshAuthority AUTHORITY = new FreshAuthority("kubernetes");
+    private static final EphemeralCa AUTHORITY = new EphemeralCa("kubernetes");
     private static final Signer SIGNER = Signer.of("ES256");
     private static final String OURS = SIGNER.token("{'sub':'consul'}");
     private static final String TOKEN = SIGNER.token("{'sub':'demo'}");
@@ -40,7 +40,7 @@ final class KubernetesMethodTest {
     }
 
     private void review(String status) {
-        server.answer(
+        server.response(
                 REVIEWS,
                 201,
                 "application/json",
@@ -61,7 +61,7 @@ final class KubernetesMethodTest {
     }
 
     private static AuthMethod method(Map<String, @Nullable Object> config) throws MethodException {
-        return AuthMethods.of("kubernetes", config, TestTools.make());
+        return AuthMethods.of("kubernetes", config, TestTools.create());
     }
 
     @Test
@@ -75,11 +75,11 @@ final class KubernetesMethodTest {
                                 "serviceaccount.namespace", "default",
                                 "serviceaccount.name", "demo",
                                 "serviceaccount.uid", "u-1")));
-        assertThat(server.asked()).extracting(SmallServer.Asked::path).containsExactly(REVIEWS, ACCOUNT);
-        assertThat(server.asked())
-                .allSatisfy(asked ->
-                        assertThat(asked.headers().getFirst("Authorization")).isEqualTo("Bearer " + OURS));
-        assertThat(server.asked().getFirst().body())
+        assertThat(server.requested()).extracting(SmallServer.Asked::path).containsExactly(REVIEWS, ACCOUNT);
+        assertThat(server.requested())
+                .allSatisfy(requested -> assertThat(requested.headers().getFirst("Authorization"))
+                        .isEqualTo("Bearer " + OURS));
+        assertThat(server.requested().getFirst().body())
                 .isEqualTo(
                         "{\"kind\":\"TokenReview\",\"apiVersion\":\"authentication.k8s.io/v1\",\"spec\":{\"token\":\""
                                 + TOKEN + "\"}}");
@@ -107,7 +107,7 @@ final class KubernetesMethodTest {
         assertThatThrownBy(() -> method(server.url() + "/base/x/").login(TOKEN))
                 .hasMessage(
                         "the server could not find the requested resource (post tokenreviews.authentication.k8s.io)");
-        assertThat(server.asked()).extracting(SmallServer.Asked::path).containsExactly("/base/x" + REVIEWS);
+        assertThat(server.requested()).extracting(SmallServer.Asked::path).containsExactly("/base/x" + REVIEWS);
     }
 
     @ParameterizedTest
@@ -143,7 +143,7 @@ final class KubernetesMethodTest {
         review("'authenticated':true,'user':{'username':'system:serviceaccount:" + name + "'}");
 
         assertThatThrownBy(() -> method(server.url()).login(TOKEN)).hasMessage("annotation lookup failed: " + text);
-        assertThat(server.asked()).hasSize(1);
+        assertThat(server.requested()).hasSize(1);
     }
 
     @ParameterizedTest
@@ -164,14 +164,14 @@ final class KubernetesMethodTest {
                         + " value",
             })
     void reportsApiServerErrors(int code, String body, String text) {
-        server.answer(REVIEWS, code, "application/json", body.replace('\'', '"'));
+        server.response(REVIEWS, code, "application/json", body.replace('\'', '"'));
 
         assertThatThrownBy(() -> method(server.url()).login(TOKEN)).hasMessage(text);
     }
 
     @Test
     void reportsAMissingServiceAccount() {
-        server.answer(
+        server.response(
                 ACCOUNT,
                 404,
                 "application/json",
@@ -183,12 +183,12 @@ final class KubernetesMethodTest {
 
     @Test
     void sendsNothingToAnUntrustedServer() throws Exception {
-        try (SmallServer other = SmallServer.start(new FreshAuthority("kubernetes"))) {
+        try (SmallServer other = SmallServer.start(new EphemeralCa("kubernetes"))) {
             assertThatThrownBy(() -> method(other.url()).login(TOKEN))
                     .hasMessageStartingWith(
                             "Post \"" + other.url() + REVIEWS + "\": tls: failed to verify certificate: "
                                     + "x509: certificate signed by unknown authority");
-            assertThat(other.asked()).isEmpty();
+            assertThat(other.requested()).isEmpty();
         }
     }
 
@@ -197,7 +197,7 @@ final class KubernetesMethodTest {
         assertThatThrownBy(() -> method(server.url()).login("x"))
                 .hasMessage("failed to parse and validate JWT: "
                         + "go-jose/go-jose: compact JWS format must have three parts");
-        assertThat(server.asked()).isEmpty();
+        assertThat(server.requested()).isEmpty();
     }
 
     @Test

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.Timers;
-import dev.praetor.base.tls.FreshAuthority;
+import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.PemText;
 import dev.praetor.server.auth.method.SmallServer.Asked;
 import dev.praetor.server.auth.method.SmallServer.Given;
@@ -28,7 +28,7 @@ final class KubernetesRetryTest {
 
     private static final String REVIEWS = "/apis/authentication.k8s.io/v1/tokenreviews";
     private static final String ACCOUNT = "/api/v1/namespaces/default/serviceaccounts/demo";
-    private static final FreshAuthority AUTHORITY = new FreshAuthority("kubernetes");
+    private static final EphemeralCa AUTHORITY = new EphemeralCa("kubernetes");
     private static final String TOKEN = Signer.of("ES256").token("{}");
     private static final Given REVIEW = new Given(
             201,
@@ -80,9 +80,9 @@ final class KubernetesRetryTest {
     @ParameterizedTest
     @ValueSource(ints = {429, 503})
     void waitsAndRetriesBothRequests(int code) throws MethodException {
-        server.answer(REVIEWS, request -> server.asked().size() == 1 ? busy(code, "2") : REVIEW);
-        server.answer(
-                ACCOUNT, request -> server.asked().size() == 3 ? busy(code, "3") : new Given(200, Map.of(), "{}"));
+        server.response(REVIEWS, request -> server.requested().size() == 1 ? busy(code, "2") : REVIEW);
+        server.response(
+                ACCOUNT, request -> server.requested().size() == 3 ? busy(code, "3") : new Given(200, Map.of(), "{}"));
 
         assertThat(login()).isEqualTo("demo");
         assertThat(pauses).containsExactly(2L, 3L);
@@ -91,20 +91,20 @@ final class KubernetesRetryTest {
     @ParameterizedTest
     @CsvSource({"429, 0, 11", "429, 8, 3", "503, 3600, 1", "429, soon, 1", "429, -1, 1", "403, 1, 1"})
     void givesUpWithTheErrorOfTheServer(int code, String seconds, int requests) {
-        server.answer(REVIEWS, busy(code, seconds));
+        server.response(REVIEWS, busy(code, seconds));
 
         assertThatThrownBy(this::login).hasMessage("busy");
-        assertThat(server.asked()).hasSize(requests);
+        assertThat(server.requested()).hasSize(requests);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {307, 308})
     void repeatsTheRequestAfterARedirect(int code) throws MethodException {
-        server.answer(REVIEWS, new Given(code, Map.of("Location", "/moved"), ""));
-        server.answer("/moved", REVIEW);
+        server.response(REVIEWS, new Given(code, Map.of("Location", "/moved"), ""));
+        server.response("/moved", REVIEW);
 
         assertThat(login()).isEqualTo("demo");
-        Asked repeated = server.asked().get(1);
+        Asked repeated = server.requested().get(1);
         assertThat(repeated.method()).isEqualTo("POST");
         assertThat(repeated.body()).contains(TOKEN);
         assertThat(repeated.headers().getFirst("Authorization")).isEqualTo("Bearer " + TOKEN);
@@ -114,11 +114,11 @@ final class KubernetesRetryTest {
     void sendsNoTokenToAnotherServer() throws Exception {
         try (SmallServer other = SmallServer.start(AUTHORITY)) {
             for (String origin : List.of(other.url(), server.url().replace("https:", "http:"))) {
-                server.answer(REVIEWS, new Given(307, Map.of("Location", origin + REVIEWS), ""));
+                server.response(REVIEWS, new Given(307, Map.of("Location", origin + REVIEWS), ""));
 
                 assertThatThrownBy(this::login).hasMessageContaining("not following the redirect to " + origin);
             }
-            assertThat(other.asked()).isEmpty();
+            assertThat(other.requested()).isEmpty();
         }
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.praetor.base.tls.FreshAuthority;
+import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.PemText;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -56,7 +56,7 @@ final class PublishedKeysTest {
     }
 
     private static AuthMethod method(Map<String, @Nullable Object> config) throws MethodException {
-        return AuthMethods.of("jwt", config, TestTools.make());
+        return AuthMethods.of("jwt", config, TestTools.create());
     }
 
     private AuthMethod discovered(Map<String, @Nullable Object> more) throws MethodException {
@@ -75,17 +75,17 @@ final class PublishedKeysTest {
         String good = FIRST.token("{'exp':" + NOW + "}", "first");
         method.login(good);
         method.login(FIRST.token("{'exp':" + NOW + "}"));
-        assertThat(server.asked()).hasSize(1);
+        assertThat(server.requested()).hasSize(1);
 
         publish(FIRST.jwk("first"), SECOND.jwk("second"));
         method.login(SECOND.token("{'exp':" + NOW + "}", "second"));
-        assertThat(server.asked()).hasSize(2);
+        assertThat(server.requested()).hasSize(2);
 
         assertThatThrownBy(() -> method.login(FIRST.token("{'exp':" + NOW + "}", "third")))
                 .hasMessage("error verifying token: failed to verify id token signature");
-        assertThat(server.asked()).hasSize(3);
+        assertThat(server.requested()).hasSize(3);
 
-        server.answer(KEYS, 500, "", "down");
+        server.response(KEYS, 500, "", "down");
         assertThatCode(() -> method.login(good)).doesNotThrowAnyException();
         assertThatThrownBy(() -> method.login(FIRST.token("{'exp':" + NOW + "}", "third")))
                 .hasMessage("error verifying token: fetching keys oidc: get keys failed: "
@@ -103,8 +103,8 @@ final class PublishedKeysTest {
 
     @Test
     void followsRedirectsToKeys() throws MethodException {
-        server.answer("/old", new SmallServer.Given(302, Map.of("Location", KEYS), ""));
-        server.answer("/loop", new SmallServer.Given(302, Map.of("Location", "/loop"), ""));
+        server.response("/old", new SmallServer.Given(302, Map.of("Location", KEYS), ""));
+        server.response("/loop", new SmallServer.Given(302, Map.of("Location", "/loop"), ""));
 
         assertThatCode(() -> method(Map.of("JWKSURL", server.url() + "/old"))).doesNotThrowAnyException();
         assertThatThrownBy(() -> method(Map.of("JWKSURL", server.url() + "/loop")))
@@ -118,7 +118,7 @@ final class PublishedKeysTest {
                 .hasMessage(begin + "get keys failed: 404 Not Found nothing here");
         assertThatThrownBy(() -> method(Map.of("JWKSURL", "xx")))
                 .hasMessage(begin + "get keys failed Get \"xx\": unsupported protocol scheme \"\"");
-        server.answer(KEYS, 200, "text/plain", "x");
+        server.response(KEYS, 200, "text/plain", "x");
         assertThatThrownBy(this::published)
                 .hasMessage(
                         begin + "failed to decode keys: expected Content-Type = application/json, got \"text/plain\": "
@@ -145,7 +145,7 @@ final class PublishedKeysTest {
 
     @Test
     void trustsTheConfiguredCa() throws Exception {
-        FreshAuthority authority = new FreshAuthority("authority");
+        EphemeralCa authority = new EphemeralCa("authority");
         try (SmallServer secure = SmallServer.start(authority)) {
             secure.answerJson(KEYS, "{\"keys\":[" + FIRST.jwk("first") + "]}");
             String url = secure.url() + KEYS;
@@ -190,7 +190,7 @@ final class PublishedKeysTest {
         assertThat(method.login(token).projected()).isEqualTo(Map.of("value.user", "alice"));
         method.login(token);
 
-        assertThat(server.asked()).extracting(SmallServer.Asked::path).containsExactly(DOCUMENT, KEYS);
+        assertThat(server.requested()).extracting(SmallServer.Asked::path).containsExactly(DOCUMENT, KEYS);
     }
 
     @ParameterizedTest
@@ -251,11 +251,11 @@ final class PublishedKeysTest {
                 .hasMessage(begin + "oidc: failed to decode provider discovery object: got Content-Type = "
                         + "application/json, but could not unmarshal as JSON: json: cannot unmarshal number into Go "
                         + "struct field providerJSON.issuer of type string");
-        server.answer(DOCUMENT, 200, "text/html", "<html>");
+        server.response(DOCUMENT, 200, "text/html", "<html>");
         assertThatThrownBy(() -> discovered(Map.of()))
                 .hasMessage(begin + "oidc: failed to decode provider discovery object: expected Content-Type = "
                         + "application/json, got \"text/html\": invalid character '<' looking for beginning of value");
-        server.answer(DOCUMENT, 503, "", "busy");
+        server.response(DOCUMENT, 503, "", "busy");
         assertThatThrownBy(() -> discovered(Map.of())).hasMessage(begin + "503 Service Unavailable: busy");
         assertThatThrownBy(() -> method(Map.of("OIDCDiscoveryURL", "xx")))
                 .hasMessage(begin + "Get \"xx/.well-known/openid-configuration\": unsupported protocol scheme \"\"");

@@ -5,7 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import dev.praetor.base.tls.FreshAuthority;
+import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.TlsContexts;
 import dev.praetor.base.tls.TlsException;
 import java.io.IOException;
@@ -33,12 +33,12 @@ final class SmallServer implements AutoCloseable {
     }
 
     private final HttpServer server;
-    private final Map<String, Function<Asked, Given>> answers = new ConcurrentHashMap<>();
-    private final List<Asked> asked = new CopyOnWriteArrayList<>();
+    private final Map<String, Function<Asked, Given>> responses = new ConcurrentHashMap<>();
+    private final List<Asked> requested = new CopyOnWriteArrayList<>();
 
     private SmallServer(HttpServer server) {
         this.server = server;
-        server.createContext("/", this::answer);
+        server.createContext("/", this::response);
         server.start();
     }
 
@@ -47,7 +47,7 @@ final class SmallServer implements AutoCloseable {
     }
 
     /** Starts an HTTPS server with a certificate from the given CA. */
-    static SmallServer start(FreshAuthority authority) throws IOException, TlsException {
+    static SmallServer start(EphemeralCa authority) throws IOException, TlsException {
         HttpsServer server = HttpsServer.create(address(), 0);
         server.setHttpsConfigurator(
                 new HttpsConfigurator(TlsContexts.of(authority.issue("small server", "127.0.0.1"), List.of())));
@@ -64,33 +64,34 @@ final class SmallServer implements AutoCloseable {
     }
 
     /** Sets the response for a path. Other paths return 404. */
-    void answer(String path, int code, String type, String body) {
-        answer(path, new Given(code, type.isEmpty() ? Map.of() : Map.of("Content-Type", type), body));
+    void response(String path, int code, String type, String body) {
+        response(path, new Given(code, type.isEmpty() ? Map.of() : Map.of("Content-Type", type), body));
     }
 
-    void answer(String path, Given given) {
-        answer(path, request -> given);
+    void response(String path, Given given) {
+        response(path, request -> given);
     }
 
-    void answer(String path, Function<Asked, Given> handler) {
-        answers.put(path, handler);
+    void response(String path, Function<Asked, Given> handler) {
+        responses.put(path, handler);
     }
 
     void answerJson(String path, String body) {
-        answer(path, 200, "application/json", body);
+        response(path, 200, "application/json", body);
     }
 
-    List<Asked> asked() {
-        return asked;
+    List<Asked> requested() {
+        return requested;
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void response(HttpExchange exchange) throws IOException {
         try (exchange) {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             String path = exchange.getRequestURI().toString();
             Asked request = new Asked(exchange.getRequestMethod(), path, exchange.getRequestHeaders(), body);
-            asked.add(request);
-            Given given = answers.getOrDefault(path, unknown -> new Given(404, Map.of(), "nothing here"))
+            requested.add(request);
+            Given given = responses
+                    .getOrDefault(path, unknown -> new Given(404, Map.of(), "nothing here"))
                     .apply(request);
             given.headers().forEach(exchange.getResponseHeaders()::set);
             byte[] bytes = given.body();

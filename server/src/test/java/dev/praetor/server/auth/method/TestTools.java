@@ -12,7 +12,7 @@ final class TestTools {
 
     private TestTools() {}
 
-    static MethodTools make() {
+    static MethodTools create() {
         ManualClock clock = new ManualClock(NOW * 1_000);
         return new MethodTools(clock, new ManualTimers(clock), ProxySettings.NONE);
     }

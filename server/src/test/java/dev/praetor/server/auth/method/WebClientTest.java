@@ -39,8 +39,8 @@ final class WebClientTest {
         listener.close();
     }
 
-    private WebResponse ask() throws IOException, MethodException {
-        return client.ask(WebRequest.get(Url.parse(url()), Map.of()));
+    private WebResponse call() throws IOException, MethodException {
+        return client.call(WebRequest.get(Url.parse(url()), Map.of()));
     }
 
     private String url() {
@@ -48,7 +48,7 @@ final class WebClientTest {
     }
 
     /** Responds to the next request and closes the connection. */
-    private void answer(String text) {
+    private void response(String text) {
         Thread.ofVirtual().start(() -> {
             try (Socket socket = listener.accept()) {
                 readHead(socket);
@@ -74,12 +74,12 @@ final class WebClientTest {
         "'HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\n\r\nhello'"
     })
     void readsEveryResponseFraming(String text) throws Exception {
-        answer(text);
+        response(text);
 
-        WebResponse answer = ask();
+        WebResponse response = call();
 
-        assertThat(answer.status()).isEqualTo("200 OK");
-        assertThat(answer.text()).isEqualTo("hello");
+        assertThat(response.status()).isEqualTo("200 OK");
+        assertThat(response.text()).isEqualTo("hello");
     }
 
     @ParameterizedTest
@@ -94,16 +94,16 @@ final class WebClientTest {
         "'SSH-2.0-x\r\n', 'net/http: HTTP/1.x transport connection broken: malformed HTTP response \"SSH-2.0-x\"'"
     })
     void reportsMalformedResponses(String text, String reason) {
-        answer(text);
+        response(text);
 
-        assertThatThrownBy(this::ask).hasMessage("Get \"" + url() + "\": " + reason);
+        assertThatThrownBy(this::call).hasMessage("Get \"" + url() + "\": " + reason);
     }
 
     @Test
     void limitsTheBodySize() {
-        answer("HTTP/1.1 200 OK\r\n\r\n" + "x".repeat(WebResponse.MAX_BODY_BYTES + 1));
+        response("HTTP/1.1 200 OK\r\n\r\n" + "x".repeat(WebResponse.MAX_BODY_BYTES + 1));
 
-        assertThatThrownBy(this::ask).hasMessageEndingWith("response body of more than 1048576 bytes");
+        assertThatThrownBy(this::call).hasMessageEndingWith("response body of more than 1048576 bytes");
     }
 
     @Test
@@ -111,7 +111,7 @@ final class WebClientTest {
         CompletableFuture<Throwable> outcome = new CompletableFuture<>();
         Thread.ofVirtual().start(() -> {
             try {
-                ask();
+                call();
                 outcome.complete(new AssertionError("there was an answer"));
             } catch (IOException | MethodException failed) {
                 outcome.complete(failed);

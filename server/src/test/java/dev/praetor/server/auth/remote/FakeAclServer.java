@@ -17,12 +17,12 @@ import dev.praetor.model.acl.ACLTokenGetRequest;
 import dev.praetor.model.acl.ACLTokenResponse;
 import dev.praetor.model.acl.ExpandedTokenInfoCodec;
 import dev.praetor.model.request.QueryMetaCodec;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Router;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,14 +69,14 @@ final class FakeAclServer implements Router {
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         calls.add(method.name().substring("ACL.".length()));
         if (!holding) {
-            return (Reply<RpcResponse<R>>) (Reply<?>) answer(request);
+            return (Reply<RpcResponse<R>>) (Reply<?>) response(request);
         }
         PendingReply<RpcResponse<R>> pending = new PendingReply<>();
-        held.add(() -> ((Reply<RpcResponse<R>>) (Reply<?>) answer(request)).whenDone(pending::complete));
+        held.add(() -> ((Reply<RpcResponse<R>>) (Reply<?>) response(request)).whenDone(pending::complete));
         return pending;
     }
 
-    private Reply<RpcResponse<Object>> answer(Object request) {
+    private Reply<RpcResponse<Object>> response(Object request) {
         if (failure != null) {
             return Reply.failed(new RpcException(failure));
         }
@@ -90,10 +90,10 @@ final class FakeAclServer implements Router {
                 if (!own(token).containsAll(Objects.requireNonNull(read.policyIds()))) {
                     yield Reply.failed(new RpcException("rpc error making call: Permission denied"));
                 }
-                yield answered(new ACLPolicyBatchResponse(of(read.policyIds(), policies), QueryMetaCodec.ZERO));
+                yield responded(new ACLPolicyBatchResponse(of(read.policyIds(), policies), QueryMetaCodec.ZERO));
             }
             case ACLRoleBatchGetRequest read ->
-                answered(new ACLRoleBatchResponse(of(read.roleIds(), roles), QueryMetaCodec.ZERO));
+                responded(new ACLRoleBatchResponse(of(read.roleIds(), roles), QueryMetaCodec.ZERO));
             default -> throw new AssertionError(request);
         };
     }
@@ -114,7 +114,8 @@ final class FakeAclServer implements Router {
         ACLToken token = tokens.get(read.tokenId());
         return token == null
                 ? Reply.failed(new RpcException("rpc error making call: token does not exist: ACL not found"))
-                : answered(new ACLTokenResponse(token, false, "dc1", ExpandedTokenInfoCodec.ZERO, QueryMetaCodec.ZERO));
+                : responded(
+                        new ACLTokenResponse(token, false, "dc1", ExpandedTokenInfoCodec.ZERO, QueryMetaCodec.ZERO));
     }
 
     private static <T> List<T> of(@Nullable List<String> ids, Map<String, T> all) {
@@ -123,7 +124,7 @@ final class FakeAclServer implements Router {
                 : ids.stream().filter(all::containsKey).map(all::get).toList();
     }
 
-    private static Reply<RpcResponse<Object>> answered(Object value) {
+    private static Reply<RpcResponse<Object>> responded(Object value) {
         return Reply.of(new RpcResponse<>(value, Encodings.NONE));
     }
 }

@@ -26,18 +26,18 @@ class RemoteMemoryTest {
                 () -> AclLookup.NOTHING,
                 RemoteObserver.NONE,
                 clock);
-        SecondaryTokenResolver rights = new SecondaryTokenResolver(() -> false, TokenResolver.OFF, remote, clock);
+        SecondaryTokenResolver permissions = new SecondaryTokenResolver(() -> false, TokenResolver.OFF, remote, clock);
         String token = "x".repeat(4097);
         String error = "ACL not found: the token has 4097 characters, the limit is 4096";
         List<String> errors = new ArrayList<>();
 
-        for (Reply<Permissions> reply : List.of(remote.of(token), rights.ask(token))) {
+        for (Reply<Permissions> reply : List.of(remote.of(token), permissions.resolveAsync(token))) {
             reply.whenDone(outcome ->
                     errors.add(((Outcome.Failure<Permissions>) outcome).cause().getMessage()));
         }
 
         assertThat(errors).containsExactly(error, error);
-        assertThatThrownBy(() -> rights.of(token)).hasMessage(error);
+        assertThatThrownBy(() -> permissions.of(token)).hasMessage(error);
         assertThat(primary.calls).isEmpty();
     }
 

@@ -30,9 +30,9 @@ class RemoteTokenResolverTest {
     private final ManualClock clock = new ManualClock();
     private final FakeAclServer server = new FakeAclServer();
     private final List<String> seen = new ArrayList<>();
-    private RemoteTokenResolver rights = rights("extend-cache");
+    private RemoteTokenResolver resolver = resolver("extend-cache");
 
-    private RemoteTokenResolver rights(String downPolicy) {
+    private RemoteTokenResolver resolver(String downPolicy) {
         return new RemoteTokenResolver(
                 new RemoteSettings(false, downPolicy, AclTtls.DEFAULT),
                 new AclCalls(server, "dc1", "dc1", Runnable::run),
@@ -46,12 +46,12 @@ class RemoteTokenResolverTest {
         public void resolved(long startNanos) {}
 
         @Override
-        public void remembered() {
+        public void cacheHit() {
             seen.add("hit");
         }
 
         @Override
-        public void asked() {
+        public void cacheMiss() {
             seen.add("miss");
         }
     }
@@ -67,18 +67,18 @@ class RemoteTokenResolverTest {
     }
 
     /** Describes the token's permissions, or returns the error. */
-    private String ask(String secret) {
-        return text(rights.of(secret)).getFirst();
+    private String call(String secret) {
+        return text(resolver.of(secret)).getFirst();
     }
 
     private static List<String> text(Reply<Permissions> reply) {
-        List<String> texts = new ArrayList<>();
-        reply.whenDone(outcome -> texts.add(
+        List<String> strings = new ArrayList<>();
+        reply.whenDone(outcome -> strings.add(
                 switch (outcome) {
                     case Outcome.Success<Permissions>(Permissions own) -> text(own);
                     case Outcome.Failure<Permissions>(Throwable cause) -> String.valueOf(cause.getMessage());
                 }));
-        return texts;
+        return strings;
     }
 
     private static String text(Permissions own) {
@@ -90,22 +90,22 @@ class RemoteTokenResolverTest {
 
     @Test
     void resolvesTokenAndRolePolicies() {
-        assertThat(ask("s")).isEqualTo("accessor of s web");
-        assertThat(ask("t")).isEqualTo("accessor of t n");
+        assertThat(call("s")).isEqualTo("accessor of s web");
+        assertThat(call("t")).isEqualTo("accessor of t n");
         assertThat(server.calls)
                 .containsExactly("TokenRead", "PolicyResolve", "TokenRead", "RoleResolve", "PolicyResolve");
     }
 
     @Test
     void cachesResponsesForTheConfiguredTtls() {
-        ask("t");
+        call("t");
         server.calls.clear();
-        ask("t");
+        call("t");
         assertThat(server.calls).as("roles are not cached").containsExactly("RoleResolve");
         server.calls.clear();
         clock.advance(Duration.ofSeconds(31));
         server.policy("q", "");
-        assertThat(ask("t")).isEqualTo("accessor of t");
+        assertThat(call("t")).isEqualTo("accessor of t");
         assertThat(server.calls).containsExactly("TokenRead", "RoleResolve", "PolicyResolve");
         assertThat(seen).containsExactly("miss", "hit", "miss");
     }
@@ -118,27 +118,27 @@ class RemoteTokenResolverTest {
                         .accessorId("00000000-0000-0000-0000-000000000002")
                         .policies(FakeAclServer.links("p"))
                         .build());
-        assertThat(ask("")).isEqualTo(" web");
-        assertThat(ask("anonymous")).isEqualTo(" web");
+        assertThat(call("")).isEqualTo(" web");
+        assertThat(call("anonymous")).isEqualTo(" web");
     }
 
     @Test
     void rejectsUnknownExpiredAndDeletedTokens() {
-        assertThat(ask("none")).isEqualTo("ACL not found");
-        assertThat(ask("deny")).isEqualTo("Cannot resolve root ACL");
+        assertThat(call("none")).isEqualTo("ACL not found");
+        assertThat(call("deny")).isEqualTo("Cannot resolve root ACL");
         server.tokens.put(
                 "old",
                 server.token("old")
                         .expirationTime(Instant.ofEpochMilli(clock.wallMillis()).plusSeconds(5))
                         .build());
-        assertThat(ask("old")).isEqualTo("accessor of old");
+        assertThat(call("old")).isEqualTo("accessor of old");
         clock.advance(Duration.ofSeconds(5));
-        assertThat(ask("old")).isEqualTo("ACL not found");
-        ask("s");
+        assertThat(call("old")).isEqualTo("ACL not found");
+        call("s");
         server.tokens.remove("s");
-        assertThat(ask("s")).as("still cached").isEqualTo("accessor of s web");
+        assertThat(call("s")).as("still cached").isEqualTo("accessor of s web");
         clock.advance(Duration.ofSeconds(31));
-        assertThat(ask("s")).isEqualTo("ACL not found");
+        assertThat(call("s")).isEqualTo("ACL not found");
     }
 
     @ParameterizedTest
@@ -149,45 +149,45 @@ class RemoteTokenResolverTest {
         "deny,primary-dc-down,primary-dc-down"
     })
     void appliesTheDownPolicyWhenNoServerResponds(String policy, String known, String unknown) {
-        rights = rights(policy);
-        ask("s");
+        resolver = resolver(policy);
+        call("s");
         server.failure = GONE;
-        assertThat(ask("s")).as("within the TTL").isEqualTo("accessor of s web");
+        assertThat(call("s")).as("within the TTL").isEqualTo("accessor of s web");
         clock.advance(Duration.ofSeconds(31));
-        assertThat(ask("s")).isEqualTo(known);
+        assertThat(call("s")).isEqualTo(known);
         clock.advance(Duration.ofDays(1));
-        assertThat(ask("s")).isEqualTo(known);
-        assertThat(ask("t")).isEqualTo(unknown);
-        assertThat(ask("")).isEqualTo(unknown);
+        assertThat(call("s")).isEqualTo(known);
+        assertThat(call("t")).isEqualTo(unknown);
+        assertThat(call("")).isEqualTo(unknown);
         server.failure = null;
         clock.advance(Duration.ofSeconds(31));
-        assertThat(ask("t")).isEqualTo("accessor of t n");
+        assertThat(call("t")).isEqualTo("accessor of t n");
     }
 
     @Test
     void asyncCacheRefreshesInTheBackground() {
-        rights = rights("async-cache");
-        ask("s");
+        resolver = resolver("async-cache");
+        call("s");
         server.policy("p", "");
         clock.advance(Duration.ofSeconds(31));
         server.holding = true;
-        assertThat(ask("s")).isEqualTo("accessor of s web");
-        assertThat(ask("s")).isEqualTo("accessor of s web");
+        assertThat(call("s")).isEqualTo("accessor of s web");
+        assertThat(call("s")).isEqualTo("accessor of s web");
         assertThat(server.held)
                 .as("one request for the token and one for its policies")
                 .hasSize(2);
         server.held.forEach(Runnable::run);
-        assertThat(ask("s")).isEqualTo("accessor of s");
+        assertThat(call("s")).isEqualTo("accessor of s");
     }
 
     @Test
     void coalescesConcurrentLookups() {
         server.holding = true;
-        List<List<String>> answers = new ArrayList<>();
+        List<List<String>> responses = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            answers.add(text(rights.of("s")));
+            responses.add(text(resolver.of("s")));
         }
-        Reply<Permissions> leaving = rights.of("s");
+        Reply<Permissions> leaving = resolver.of("s");
         leaving.whenDone(outcome -> {
             throw new AssertionError("it left");
         });
@@ -195,39 +195,39 @@ class RemoteTokenResolverTest {
         assertThat(server.calls).containsExactly("TokenRead");
         server.holding = false;
         server.held.forEach(Runnable::run);
-        assertThat(answers).allSatisfy(answer -> assertThat(answer).containsExactly("accessor of s web"));
+        assertThat(responses).allSatisfy(response -> assertThat(response).containsExactly("accessor of s web"));
         assertThat(server.calls).containsExactly("TokenRead", "PolicyResolve");
     }
 
     /** The cached token is still fresh when its cached policies expire. */
     @Test
     void refetchesATokenWhoseLinksChanged() {
-        ask("s");
+        call("s");
         server.tokens.put(
                 "s", server.token("s").policies(FakeAclServer.links("q")).build());
         clock.advance(Duration.ofSeconds(30));
         server.calls.clear();
-        assertThat(ask("s")).isEqualTo("accessor of s n");
+        assertThat(call("s")).isEqualTo("accessor of s n");
         assertThat(server.calls).containsExactly("PolicyResolve", "TokenRead", "PolicyResolve");
     }
 
     @Test
     void temporarilyAllowsAllWhenServersHaveAclsDisabled() {
         server.failure = "rpc error making call: ACL support disabled";
-        assertThat(ask("s")).isEqualTo("primary-dc-down");
-        assertThat(ask("s")).isEqualTo(" web n acl");
+        assertThat(call("s")).isEqualTo("primary-dc-down");
+        assertThat(call("s")).isEqualTo(" web n acl");
         clock.advance(Duration.ofSeconds(30));
         server.failure = null;
-        assertThat(ask("s")).isEqualTo("accessor of s web");
+        assertThat(call("s")).isEqualTo("accessor of s web");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Permission denied", "rpc error making call: Permission denied: of another datacenter"})
-    void limitsRetriesWhenPoliciesAreDenied(String refusal) {
-        ask("s");
+    void limitsRetriesWhenPoliciesAreDenied(String rejection) {
+        call("s");
         clock.advance(Duration.ofSeconds(30));
-        server.failure = refusal;
-        assertThat(ask("s")).isEqualTo("Permission denied");
+        server.failure = rejection;
+        assertThat(call("s")).isEqualTo("Permission denied");
         assertThat(server.calls).hasSizeLessThan(12);
     }
 }

@@ -12,10 +12,10 @@ import dev.praetor.model.acl.ACLRole;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.TryAgainException;
 import dev.praetor.server.auth.AclLookup;
 import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.TryAgainException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,11 +30,11 @@ class SecondaryTokenResolverTest {
 
     private final ManualClock clock = new ManualClock();
     private final FakeAclServer primary = new FakeAclServer();
-    private final Map<String, ACLPolicy> copiedPolicies = new HashMap<>();
-    private final AclLookup copies = new AclLookup() {
+    private final Map<String, ACLPolicy> replicatedPolicies = new HashMap<>();
+    private final AclLookup replicas = new AclLookup() {
         @Override
         public @Nullable ACLPolicy policy(String id) {
-            return copiedPolicies.get(id);
+            return replicatedPolicies.get(id);
         }
 
         @Override
@@ -42,14 +42,14 @@ class SecondaryTokenResolverTest {
             return null;
         }
     };
-    private boolean copiesTokens;
-    private final SecondaryTokenResolver rights = new SecondaryTokenResolver(
-            () -> copiesTokens,
+    private boolean replicatesTokens;
+    private final SecondaryTokenResolver resolver = new SecondaryTokenResolver(
+            () -> replicatesTokens,
             token -> new Permissions(Authorizer.nothing(), "copied"),
             new RemoteTokenResolver(
                     new RemoteSettings(false, "extend-cache", AclTtls.DEFAULT),
                     new AclCalls(primary, "dc2", "dc1", Runnable::run),
-                    () -> copies,
+                    () -> replicas,
                     RemoteObserver.NONE,
                     clock),
             clock);
@@ -61,16 +61,16 @@ class SecondaryTokenResolverTest {
                 "s", primary.token("s").policies(FakeAclServer.links("p")).build());
     }
 
-    private String ask(String secret) {
-        Reply<Permissions> reply = rights.ask(secret);
+    private String call(String secret) {
+        Reply<Permissions> reply = resolver.resolveAsync(secret);
         assertThat(reply).isNotNull();
-        List<String> texts = new ArrayList<>();
-        reply.whenDone(outcome -> texts.add(
+        List<String> strings = new ArrayList<>();
+        reply.whenDone(outcome -> strings.add(
                 switch (outcome) {
                     case Outcome.Success<Permissions>(Permissions own) -> text(own);
                     case Outcome.Failure<Permissions>(Throwable cause) -> String.valueOf(cause.getMessage());
                 }));
-        return texts.getFirst();
+        return strings.getFirst();
     }
 
     private static String text(Permissions own) {
@@ -78,50 +78,50 @@ class SecondaryTokenResolverTest {
     }
 
     private void copy(String rules) {
-        copiedPolicies.put("p", new ACLPolicyBuilder().id("p").rules(rules).build());
+        replicatedPolicies.put("p", new ACLPolicyBuilder().id("p").rules(rules).build());
     }
 
     @Test
     void fetchesPoliciesFromThePrimaryUntilTheyAreReplicated() {
-        assertThat(ask("s")).isEqualTo("accessor of s web");
+        assertThat(call("s")).isEqualTo("accessor of s web");
         assertThat(primary.calls).containsExactly("TokenRead", "PolicyResolve");
         primary.calls.clear();
         copy("");
-        assertThat(ask("s")).as("a replicated policy applies immediately").isEqualTo("accessor of s");
+        assertThat(call("s")).as("a replicated policy applies immediately").isEqualTo("accessor of s");
         clock.advance(Duration.ofSeconds(31));
-        ask("s");
+        call("s");
         assertThat(primary.calls).containsExactly("TokenRead");
     }
 
     @Test
     void cachedTokenSurvivesAnOutageAndADeletedPolicy() {
         copy("service \"web\" { policy = \"write\" }");
-        ask("s");
+        call("s");
         primary.failure = "No path to datacenter";
         clock.advance(Duration.ofDays(1));
-        assertThat(ask("s")).isEqualTo("accessor of s web");
-        copiedPolicies.clear();
-        assertThat(ask("s")).isEqualTo("accessor of s");
-        assertThat(ask("never seen")).isEqualTo("primary-dc-down");
+        assertThat(call("s")).isEqualTo("accessor of s web");
+        replicatedPolicies.clear();
+        assertThat(call("s")).isEqualTo("accessor of s");
+        assertThat(call("never seen")).isEqualTo("primary-dc-down");
     }
 
     @Test
     void synchronousLookupUsesTheLatestResult() {
         primary.holding = true;
-        assertThatThrownBy(() -> rights.of("s")).isInstanceOf(TryAgainException.class);
+        assertThatThrownBy(() -> resolver.of("s")).isInstanceOf(TryAgainException.class);
         primary.holding = false;
         primary.held.forEach(Runnable::run);
-        assertThat(text(rights.of("s"))).isEqualTo("accessor of s web");
-        assertThatThrownBy(() -> rights.of("none"))
+        assertThat(text(resolver.of("s"))).isEqualTo("accessor of s web");
+        assertThatThrownBy(() -> resolver.of("none"))
                 .isInstanceOf(RpcException.class)
                 .hasMessage("ACL not found");
     }
 
     @Test
     void resolvesReplicatedTokensLocally() {
-        copiesTokens = true;
-        assertThat(rights.ask("s")).isNull();
-        assertThat(rights.of("s").accessorId()).isEqualTo("copied");
+        replicatesTokens = true;
+        assertThat(resolver.resolveAsync("s")).isNull();
+        assertThat(resolver.of("s").accessorId()).isEqualTo("copied");
         assertThat(primary.calls).isEmpty();
     }
 }

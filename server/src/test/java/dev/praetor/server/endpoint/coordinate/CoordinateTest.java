@@ -8,6 +8,7 @@ import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.catalog.IndexedNodes;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.coordinate.CoordinateUpdateRequest;
 import dev.praetor.model.coordinate.Coordinates;
 import dev.praetor.model.coordinate.IndexedCoordinates;
@@ -15,11 +16,12 @@ import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QuerySource;
-import dev.praetor.model.request.RegisterRequestBuilder;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.CoordinateMethods;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.Nothing;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.Nothing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,7 +54,7 @@ class CoordinateTest {
     private void register(String... nodes) {
         for (String node : nodes) {
             server.call(
-                    Methods.CATALOG_REGISTER,
+                    CatalogMethods.REGISTER,
                     new RegisterRequestBuilder()
                             .datacenter(TestServer.DATACENTER)
                             .node(node)
@@ -67,11 +69,11 @@ class CoordinateTest {
     }
 
     private void report(String node, String segment, double place) {
-        server.call(Methods.COORDINATE_UPDATE, update(node, segment, at(place)));
+        server.call(CoordinateMethods.UPDATE, update(node, segment, at(place)));
     }
 
     private IndexedCoordinates all(QueryOptions options) {
-        return server.call(Methods.COORDINATE_LIST_NODES, request("", options));
+        return server.call(CoordinateMethods.LIST_NODES, request("", options));
     }
 
     private List<String> storedNodes() {
@@ -89,8 +91,8 @@ class CoordinateTest {
     }
 
     private List<String> near(String node) {
-        IndexedNodes answer = server.call(Methods.CATALOG_LIST_NODES, request(node, TestServer.DEFAULT));
-        return Objects.requireNonNull(answer.nodes()).stream()
+        IndexedNodes response = server.call(CatalogMethods.LIST_NODES, request(node, TestServer.DEFAULT));
+        return Objects.requireNonNull(response.nodes()).stream()
                 .map(Node::node)
                 .filter(name -> !name.equals(TestServer.NODE))
                 .toList();
@@ -106,7 +108,7 @@ class CoordinateTest {
         server.pass(PERIOD);
 
         assertThat(all(TestServer.DEFAULT).coordinates()).containsExactly(new Coordinate("a", "", "", at(2)));
-        assertThat(server.call(Methods.COORDINATE_NODE, new NodeSpecificRequest("", "A", "", false, TestServer.DEFAULT))
+        assertThat(server.call(CoordinateMethods.NODE, new NodeSpecificRequest("", "A", "", false, TestServer.DEFAULT))
                         .coordinates())
                 .hasSize(1);
     }
@@ -159,10 +161,10 @@ class CoordinateTest {
 
     @Test
     void rejectsInvalidCoordinates() {
-        assertThat(server.refusal(Methods.COORDINATE_UPDATE, update("a", "", new Coord(List.of(1.0), 0, 0, 0))))
+        assertThat(server.rejection(CoordinateMethods.UPDATE, update("a", "", new Coord(List.of(1.0), 0, 0, 0))))
                 .isEqualTo("incompatible coordinate");
-        assertThat(server.refusal(
-                        Methods.COORDINATE_UPDATE, new CoordinateUpdateRequest("", "a", "", null, TestServer.NO_TOKEN)))
+        assertThat(server.rejection(
+                        CoordinateMethods.UPDATE, new CoordinateUpdateRequest("", "a", "", null, TestServer.NO_TOKEN)))
                 .isEqualTo("incompatible coordinate");
     }
 
@@ -173,7 +175,7 @@ class CoordinateTest {
         server.pass(PERIOD);
         long index = all(TestServer.DEFAULT).meta().index();
         TestServer.Call<IndexedCoordinates> waiting =
-                server.start(Methods.COORDINATE_LIST_NODES, request("", TestServer.blocking(index)));
+                server.start(CoordinateMethods.LIST_NODES, request("", TestServer.blocking(index)));
         report("a", "", 1);
         server.pass(PERIOD);
         assertThat(waiting.isDone()).isFalse();
@@ -206,10 +208,10 @@ class CoordinateTest {
         server.pass(PERIOD);
         QuerySource elsewhere = new QuerySource("dc2", "", "b", "", false, "");
 
-        IndexedNodes answer = server.call(
-                Methods.CATALOG_LIST_NODES, new DCSpecificRequest("", null, elsewhere, "", TestServer.DEFAULT));
+        IndexedNodes response = server.call(
+                CatalogMethods.LIST_NODES, new DCSpecificRequest("", null, elsewhere, "", TestServer.DEFAULT));
 
-        assertThat(Objects.requireNonNull(answer.nodes()).getFirst().node()).isEqualTo("a");
+        assertThat(Objects.requireNonNull(response.nodes()).getFirst().node()).isEqualTo("a");
     }
 
     @Test
@@ -220,7 +222,7 @@ class CoordinateTest {
         server.pass(PERIOD);
 
         List<CheckServiceNode> instances = server.call(
-                        Methods.HEALTH_SERVICE_NODES,
+                        HealthMethods.SERVICE_NODES,
                         new ServiceSpecificRequestBuilder()
                                 .serviceName("web")
                                 .source(source("c"))
@@ -266,7 +268,7 @@ class CoordinateTest {
             if (random.nextInt(4) > 0) {
                 Coord place = at(random.nextInt(12));
                 places.put(name, place);
-                server.call(Methods.COORDINATE_UPDATE, update(name, "", place));
+                server.call(CoordinateMethods.UPDATE, update(name, "", place));
             }
         }
         server.pass(PERIOD);
@@ -282,7 +284,7 @@ class CoordinateTest {
 
     @Test
     void loneServerIsAtTheOrigin() {
-        assertThat(server.call(Methods.COORDINATE_LIST_DATACENTERS, Nothing.INSTANCE))
+        assertThat(server.call(CoordinateMethods.LIST_DATACENTERS, Nothing.INSTANCE))
                 .singleElement()
                 .satisfies(map -> {
                     assertThat(map.datacenter()).isEqualTo(TestServer.DATACENTER);

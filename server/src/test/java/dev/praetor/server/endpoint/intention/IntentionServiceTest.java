@@ -17,9 +17,9 @@ import dev.praetor.model.intention.IntentionQueryCheck;
 import dev.praetor.model.intention.IntentionQueryMatch;
 import dev.praetor.model.intention.IntentionQueryRequest;
 import dev.praetor.model.intention.IntentionRequest;
+import dev.praetor.protocol.ConfigMethods;
+import dev.praetor.protocol.IntentionMethods;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.ConfigMethods;
-import dev.praetor.server.route.IntentionMethods;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,8 +51,8 @@ class IntentionServiceTest {
         return server.call(IntentionMethods.APPLY, request(operation, intention));
     }
 
-    private String refusal(String operation, IntentionBuilder intention) {
-        return server.refusal(IntentionMethods.APPLY, request(operation, intention));
+    private String rejection(String operation, IntentionBuilder intention) {
+        return server.rejection(IntentionMethods.APPLY, request(operation, intention));
     }
 
     private void write(Map<String, Object> entry) {
@@ -124,7 +124,7 @@ class IntentionServiceTest {
         assertThat(all()).containsExactly("web allow db", "west:web deny db");
         apply("delete", between("web", "db"));
         assertThat(all()).containsExactly("west:web deny db");
-        assertThat(refusal("upsert", between("web", "db").sourcePeer("west")))
+        assertThat(rejection("upsert", between("web", "db").sourcePeer("west")))
                 .isEqualTo("SourcePeer field is not supported on this endpoint. Use config entries instead");
     }
 
@@ -141,9 +141,9 @@ class IntentionServiceTest {
                 List.of(Map.of("Name", "web", "Action", "deny"))));
         apply("upsert", between("web", "db").action("allow").meta(Map.of("team", "red")));
         assertThat(all()).containsExactly("web allow db");
-        assertThat(refusal("upsert", between("web", "db").action("allow").meta(Map.of("team", "blue"))))
+        assertThat(rejection("upsert", between("web", "db").action("allow").meta(Map.of("team", "blue"))))
                 .isEqualTo("Meta must not be specified, or should be unchanged during an update.");
-        assertThat(refusal("upsert", between("web", "api").action("allow").meta(Map.of("team", "red"))))
+        assertThat(rejection("upsert", between("web", "api").action("allow").meta(Map.of("team", "red"))))
                 .isEqualTo("Meta must not be specified");
     }
 
@@ -157,13 +157,13 @@ class IntentionServiceTest {
                 .returns("api", Intention::sourceName)
                 .returns(created, Intention::createdAt)
                 .returns(created.plusSeconds(3), Intention::updatedAt);
-        assertThat(refusal("update", between("api", "other").id(id).action("deny")))
+        assertThat(rejection("update", between("api", "other").id(id).action("deny")))
                 .isEqualTo("Cannot modify Destination partition/namespace/name for an intention once it exists.");
-        assertThat(refusal("create", between("api", "db").action("deny")))
+        assertThat(rejection("create", between("api", "db").action("deny")))
                 .isEqualTo("Sources[1] defines \"api\" more than once");
         assertThat(apply("delete", new IntentionBuilder().id(id))).isEqualTo(id);
         assertThat(all()).isEmpty();
-        assertThat(refusal("delete", new IntentionBuilder().id(id)))
+        assertThat(rejection("delete", new IntentionBuilder().id(id)))
                 .isEqualTo("Cannot delete non-existent intention: '" + id + "'");
     }
 
@@ -172,22 +172,22 @@ class IntentionServiceTest {
         String id = apply("create", between("web", "db").action("allow"));
         apply("upsert", between("api", "db").action("allow"));
         assertThat(sources("db")).extracting(SourceIntention::legacyId).containsExactly("", "");
-        assertThat(refusal("update", between("web", "db").id(id).action("deny")))
+        assertThat(rejection("update", between("web", "db").id(id).action("deny")))
                 .isEqualTo("Cannot modify non-existent intention: '" + id + "'");
-        assertThat(refusal("create", between("c", "db").action("deny")))
+        assertThat(rejection("create", between("c", "db").action("deny")))
                 .isEqualTo("cannot use legacy intention API to edit intentions with a destination of \"db\""
                         + " after editing them via a service-intentions config entry");
     }
 
     @Test
     void reportsAllErrorsOfALegacyIntention() {
-        assertThat(refusal("create", between("a*", "db").sourceType("x")))
+        assertThat(rejection("create", between("a*", "db").sourceType("x")))
                 .isEqualTo("3 errors occurred:"
                         + "\n\t* SourceName: wildcard character '*' cannot be used with partial values"
                         + "\n\t* Action must be set to 'allow' or 'deny'"
                         + "\n\t* SourceType must be set to 'consul'\n\n");
-        assertThat(refusal("create", between("a", ""))).isEqualTo("Permission denied");
-        assertThat(refusal("bogus", between("a", "b"))).isEqualTo("Invalid Intention operation: bogus");
+        assertThat(rejection("create", between("a", ""))).isEqualTo("Permission denied");
+        assertThat(rejection("bogus", between("a", "b"))).isEqualTo("Invalid Intention operation: bogus");
     }
 
     private List<List<String>> match(String type, String... services) {

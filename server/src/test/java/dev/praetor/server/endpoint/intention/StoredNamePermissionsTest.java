@@ -9,13 +9,13 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.intention.MatchLimits;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.ConfigMethods;
+import dev.praetor.protocol.IntentionMethods;
+import dev.praetor.protocol.Method;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.auth.AclSettings;
-import dev.praetor.server.route.AclMethods;
-import dev.praetor.server.route.ConfigMethods;
-import dev.praetor.server.route.IntentionMethods;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.Methods;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -166,7 +166,7 @@ class StoredNamePermissionsTest {
 
     @Test
     void newEntryNeedsPermissionOnTheRegisteredService() {
-        call(Methods.CATALOG_REGISTER, ROOT, "'Node': 'n1', 'Address': '10.0.0.1', 'Service': {'Service': 'db'}")
+        call(CatalogMethods.REGISTER, ROOT, "'Node': 'n1', 'Address': '10.0.0.1', 'Service': {'Service': 'db'}")
                 .value();
 
         assertThat(call(ConfigMethods.APPLY, allButDb, entry("service-resolver", "DB"))

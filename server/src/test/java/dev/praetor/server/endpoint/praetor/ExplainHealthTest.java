@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.explain.ExplainHealthRequest;
 import dev.praetor.model.explain.ExplainedCheck;
-import dev.praetor.model.request.RegisterRequestBuilder;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.PraetorMethods;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.endpoint.ShellWord;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.PraetorMethods;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -33,7 +33,7 @@ class ExplainHealthTest {
 
     private void register(String node, HealthCheckBuilder... checks) {
         server.call(
-                Methods.CATALOG_REGISTER,
+                CatalogMethods.REGISTER,
                 new RegisterRequestBuilder()
                         .node(node)
                         .address("10.0.0.1")

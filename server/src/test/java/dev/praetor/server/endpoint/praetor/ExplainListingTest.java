@@ -6,7 +6,7 @@ import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.explain.Removal;
-import dev.praetor.server.members.PraetorMark;
+import dev.praetor.server.members.PraetorTag;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -21,7 +21,7 @@ class ExplainListingTest {
         return new Member(
                 "n1",
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                role.equals("foreign") ? Map.of("role", "node") : PraetorMark.on(Map.of("role", role)),
+                role.equals("foreign") ? Map.of("role", "node") : PraetorTag.addTo(Map.of("role", role)),
                 MemberStatus.valueOf(status),
                 new Member.Versions(1, 5, 2, 2, 5, 4));
     }

@@ -6,6 +6,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.PreparedQueryBuilder;
 import dev.praetor.model.query.PreparedQueryExecuteRequest;
@@ -18,13 +19,12 @@ import dev.praetor.model.query.QueryFailoverTarget;
 import dev.praetor.model.query.QueryTemplateOptions;
 import dev.praetor.model.query.ServiceQueryBuilder;
 import dev.praetor.model.request.QuerySource;
-import dev.praetor.model.request.RegisterRequestBuilder;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.QueryMethods;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.route.Caller;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.QueryMethods;
-import dev.praetor.server.route.RpcResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +52,7 @@ class PreparedQueryServiceTest {
 
     private void register(String node, String status, String... tags) {
         server.call(
-                Methods.CATALOG_REGISTER,
+                CatalogMethods.REGISTER,
                 new RegisterRequestBuilder()
                         .node(node)
                         .address("10.0.0." + node.charAt(1))
@@ -102,8 +102,8 @@ class PreparedQueryServiceTest {
         return nodes;
     }
 
-    private static List<String> nodes(PreparedQueryExecuteResponse answer) {
-        return Objects.requireNonNull(answer.nodes()).stream()
+    private static List<String> nodes(PreparedQueryExecuteResponse response) {
+        return Objects.requireNonNull(response.nodes()).stream()
                 .map(CheckServiceNode::node)
                 .map(node -> Objects.requireNonNull(node).node())
                 .toList();
@@ -168,11 +168,11 @@ class PreparedQueryServiceTest {
                 .failover(new QueryFailoverOptions(
                         0, null, List.of(new QueryFailoverTarget("p1", ""), new QueryFailoverTarget("p2", ""))));
         create("q", nothing);
-        PreparedQueryExecuteResponse answer = execute(request("q").build());
-        assertThat(answer.nodes()).isEmpty();
-        assertThat(answer.failovers()).isEqualTo(2);
-        assertThat(answer.peerName()).isEqualTo("p2");
-        assertThat(answer.datacenter()).isEmpty();
+        PreparedQueryExecuteResponse response = execute(request("q").build());
+        assertThat(response.nodes()).isEmpty();
+        assertThat(response.failovers()).isEqualTo(2);
+        assertThat(response.peerName()).isEqualTo("p2");
+        assertThat(response.datacenter()).isEmpty();
     }
 
     @Test
@@ -189,9 +189,9 @@ class PreparedQueryServiceTest {
                         .service()
                         .service())
                 .isEqualTo("db");
-        assertThat(server.refusal(QueryMethods.EXECUTE, request(id).build()))
+        assertThat(server.rejection(QueryMethods.EXECUTE, request(id).build()))
                 .isEqualTo("prepared query templates can only be resolved up by name, not by ID");
-        assertThat(server.refusal(QueryMethods.EXECUTE, request("other").build()))
+        assertThat(server.rejection(QueryMethods.EXECUTE, request("other").build()))
                 .isEqualTo("Query not found");
     }
 
@@ -201,8 +201,8 @@ class PreparedQueryServiceTest {
         PreparedQuerySpecificRequest read = new PreparedQuerySpecificRequest("", id, TestServer.DEFAULT);
         assertThat(server.call(QueryMethods.GET, read).queries()).hasSize(1);
         apply(PreparedQueryRequest.DELETE, new PreparedQueryBuilder().id(id).build());
-        assertThat(server.refusal(QueryMethods.GET, read)).isEqualTo("Query not found");
-        assertThat(server.refusal(QueryMethods.GET, new PreparedQuerySpecificRequest("", "q", TestServer.DEFAULT)))
+        assertThat(server.rejection(QueryMethods.GET, read)).isEqualTo("Query not found");
+        assertThat(server.rejection(QueryMethods.GET, new PreparedQuerySpecificRequest("", "q", TestServer.DEFAULT)))
                 .isEqualTo("failed prepared query lookup: index error: UUID must be 36 characters");
     }
 }

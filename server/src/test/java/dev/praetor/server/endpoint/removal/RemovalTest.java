@@ -5,18 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.removal.PendingRemoval;
 import dev.praetor.model.removal.RemovalDoneRequest;
 import dev.praetor.model.removal.RemoveReply;
 import dev.praetor.model.removal.RemoveRequest;
 import dev.praetor.model.request.NodeSpecificRequest;
-import dev.praetor.model.request.RegisterRequestBuilder;
+import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.members.PraetorMark;
+import dev.praetor.server.members.PraetorTag;
 import dev.praetor.server.members.ServerTags;
-import dev.praetor.server.route.Methods;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import java.time.Duration;
@@ -41,13 +41,13 @@ class RemovalTest {
     /** A client agent on the node {@code web1}. */
     private void client(boolean praetor) {
         Member plain = FakeGossip.client("web1", ID);
-        gossip.alive(praetor ? ServerTags.member("web1", plain.address(), PraetorMark.on(plain.tags())) : plain);
+        gossip.alive(praetor ? ServerTags.member("web1", plain.address(), PraetorTag.addTo(plain.tags())) : plain);
     }
 
     private void register(String node, String... ids) {
         for (String id : ids) {
             server.call(
-                    Methods.CATALOG_REGISTER,
+                    CatalogMethods.REGISTER,
                     new RegisterRequestBuilder()
                             .node(node)
                             .address("127.0.0.9")
@@ -65,12 +65,12 @@ class RemovalTest {
     }
 
     private RemoveReply remove(String node, String serviceId, boolean force) {
-        return server.call(Methods.CATALOG_REMOVE, new RemoveRequest("", node, serviceId, force, TestServer.NO_TOKEN));
+        return server.call(CatalogMethods.REMOVE, new RemoveRequest("", node, serviceId, force, TestServer.NO_TOKEN));
     }
 
     private List<PendingRemoval> pending() {
         List<PendingRemoval> removals = server.call(
-                        Methods.CATALOG_NODE_SERVICE_LIST,
+                        CatalogMethods.NODE_SERVICE_LIST,
                         new NodeSpecificRequest("", "web1", "", false, TestServer.DEFAULT))
                 .removals();
         return removals == null ? List.of() : removals;
@@ -78,7 +78,7 @@ class RemovalTest {
 
     private void done(PendingRemoval removal) {
         server.call(
-                Methods.CATALOG_REMOVAL_DONE,
+                CatalogMethods.REMOVAL_DONE,
                 new RemovalDoneRequest("", "web1", removal.serviceId(), removal.index(), TestServer.NO_TOKEN));
     }
 

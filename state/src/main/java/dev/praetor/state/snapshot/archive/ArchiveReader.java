@@ -24,7 +24,7 @@ public final class ArchiveReader {
     static final String SUMS = "SHA256SUMS";
 
     /** The maximum size of the metadata and the checksum list, in bytes. */
-    private static final int LONGEST_TEXT = 1 << 20;
+    private static final int MAX_TEXT_LENGTH = 1 << 20;
 
     private static final SnapshotMeta NO_META = SnapshotMetaCodec.INSTANCE.zero();
 
@@ -151,13 +151,13 @@ public final class ArchiveReader {
 
     private static void copy(InputStream content, ByteArrayOutputStream target, String what) throws IOException {
         try {
-            byte[] bytes = content.readNBytes(LONGEST_TEXT + 1 - Math.min(target.size(), LONGEST_TEXT));
+            byte[] bytes = content.readNBytes(MAX_TEXT_LENGTH + 1 - Math.min(target.size(), MAX_TEXT_LENGTH));
             target.write(bytes, 0, bytes.length);
         } catch (ArchiveException damaged) {
             throw damaged.within("failed to read snapshot " + what + ": ");
         }
-        if (target.size() > LONGEST_TEXT) {
-            throw new ArchiveException("snapshot " + what + " exceeds the limit of " + LONGEST_TEXT + " bytes");
+        if (target.size() > MAX_TEXT_LENGTH) {
+            throw new ArchiveException("snapshot " + what + " exceeds the limit of " + MAX_TEXT_LENGTH + " bytes");
         }
     }
 }

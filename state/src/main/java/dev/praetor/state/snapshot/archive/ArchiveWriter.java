@@ -19,7 +19,7 @@ public final class ArchiveWriter {
 
     private static final int BLOCK = 512;
     private static final int BUFFER = 64 << 10;
-    private static final long LONGEST_OCTAL = 077777777777L;
+    private static final long MAX_OCTAL_LENGTH = 077777777777L;
 
     private final OutputStream out;
     private final Instant time;
@@ -90,7 +90,7 @@ public final class ArchiveWriter {
         put(block, 100, "0000600");
         put(block, 108, "0000000");
         put(block, 116, "0000000");
-        if (size <= LONGEST_OCTAL) {
+        if (size <= MAX_OCTAL_LENGTH) {
             put(block, 124, octal(size, 11));
         } else {
             binary(block, size);

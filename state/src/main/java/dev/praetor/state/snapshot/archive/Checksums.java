@@ -18,7 +18,7 @@ import java.util.Set;
  */
 final class Checksums {
 
-    private static final int LONGEST_LINE = 64 << 10;
+    private static final int MAX_LINE_LENGTH = 64 << 10;
 
     private final Map<String, MessageDigest> files = new LinkedHashMap<>();
 
@@ -90,7 +90,7 @@ final class Checksums {
             boolean end = at == list.length;
             if (end ? at > start : list[at] == '\n') {
                 int stop = at > start && list[at - 1] == '\r' ? at - 1 : at;
-                if (stop - start >= LONGEST_LINE) {
+                if (stop - start >= MAX_LINE_LENGTH) {
                     throw new ArchiveException("bufio.Scanner: token too long");
                 }
                 lines.add(new String(list, start, stop - start, StandardCharsets.UTF_8));

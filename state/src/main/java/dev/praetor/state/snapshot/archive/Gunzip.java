@@ -17,7 +17,7 @@ final class Gunzip extends InputStream {
     private static final int EXTRA = 4;
     private static final int NAME = 8;
     private static final int COMMENT = 16;
-    private static final int LONGEST_TEXT = 512;
+    private static final int MAX_TEXT_LENGTH = 512;
     private static final String INVALID_HEADER = "gzip: invalid header";
     private static final String CUT_OFF = "unexpected EOF";
 
@@ -133,7 +133,7 @@ final class Gunzip extends InputStream {
 
     private void text(CRC32 headerSum) throws IOException {
         for (int length = 0; summed(headerSum) != 0; length++) {
-            if (length == LONGEST_TEXT) {
+            if (length == MAX_TEXT_LENGTH) {
                 throw new ArchiveException(INVALID_HEADER);
             }
         }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class TarReader {
 
     private static final int BLOCK = 512;
-    private static final int LONGEST_EXTENSION = 1 << 20;
+    private static final int MAX_EXTENSION_LENGTH = 1 << 20;
     private static final String INVALID = "archive/tar: invalid tar header";
     private static final String CUT_OFF = "unexpected EOF";
 
@@ -57,7 +57,7 @@ final class TarReader {
                     name = records.path() == null ? name : records.path();
                     size = records.size() < 0 ? size : records.size();
                 }
-                case 'L' -> name = text(extension(), 0, LONGEST_EXTENSION);
+                case 'L' -> name = text(extension(), 0, MAX_EXTENSION_LENGTH);
                 case 'K' -> extension();
                 default -> {
                     if (size >= 0) {
@@ -177,7 +177,7 @@ final class TarReader {
     }
 
     private byte[] extension() throws IOException {
-        if (left > LONGEST_EXTENSION) {
+        if (left > MAX_EXTENSION_LENGTH) {
             throw new ArchiveException(INVALID);
         }
         return content.readNBytes((int) left);

@@ -73,28 +73,28 @@ class ArchiveReaderTest {
 
     @Test
     void rejectsCorruptGzip() {
-        refused(new byte[0], DECOMPRESS + "EOF");
-        refused(cut(GOOD, 1), DECOMPRESS + "unexpected EOF");
-        refused(cut(GOOD, 5), DECOMPRESS + "unexpected EOF");
-        refused(ascii("notanarch"), DECOMPRESS + "unexpected EOF");
-        refused(ascii("not an archive"), DECOMPRESS + "gzip: invalid header");
-        refused(TAR, DECOMPRESS + "gzip: invalid header");
-        refused(changed(GOOD, 2, 7), DECOMPRESS + "gzip: invalid header");
-        refused(join(changed(cut(GOOD, 10), 3, 4), new byte[] {-1, -1, 0, 0}), DECOMPRESS + "unexpected EOF");
-        refused(cut(GOOD, 10), READING + "unexpected EOF");
-        refused(cut(GOOD, 12), READING + "unexpected EOF");
-        refused(cut(GOOD, GOOD.length - 8), "unexpected EOF");
-        refused(cut(GOOD, GOOD.length - 3), "unexpected EOF");
-        refused(changed(GOOD, GOOD.length - 6, 1), "gzip: invalid checksum");
-        refused(changed(GOOD, GOOD.length - 2, 1), "gzip: invalid checksum");
-        refused(join(GOOD, ascii("abc")), "unexpected EOF");
-        refused(join(GOOD, ascii("x".repeat(20))), "gzip: invalid header");
-        refused(join(GOOD, new byte[20]), "gzip: invalid header");
-        refused(join(GOOD, gzip(ascii("abc"))), "3 unread uncompressed bytes remain");
-        refused(join(GOOD, GOOD), TAR.length + " unread uncompressed bytes remain");
-        refused(vector("damaged-truncated.snap"), FILE + "failed to read or write snapshot data: unexpected EOF");
-        refused(vector("damaged-flipped-byte.snap"), INTEGRITY + "hash check failed for \"state.bin\"");
-        refused(vector("damaged-missing-state.snap"), INTEGRITY + "hash check failed for \"state.bin\"");
+        rejected(new byte[0], DECOMPRESS + "EOF");
+        rejected(cut(GOOD, 1), DECOMPRESS + "unexpected EOF");
+        rejected(cut(GOOD, 5), DECOMPRESS + "unexpected EOF");
+        rejected(ascii("notanarch"), DECOMPRESS + "unexpected EOF");
+        rejected(ascii("not an archive"), DECOMPRESS + "gzip: invalid header");
+        rejected(TAR, DECOMPRESS + "gzip: invalid header");
+        rejected(changed(GOOD, 2, 7), DECOMPRESS + "gzip: invalid header");
+        rejected(join(changed(cut(GOOD, 10), 3, 4), new byte[] {-1, -1, 0, 0}), DECOMPRESS + "unexpected EOF");
+        rejected(cut(GOOD, 10), READING + "unexpected EOF");
+        rejected(cut(GOOD, 12), READING + "unexpected EOF");
+        rejected(cut(GOOD, GOOD.length - 8), "unexpected EOF");
+        rejected(cut(GOOD, GOOD.length - 3), "unexpected EOF");
+        rejected(changed(GOOD, GOOD.length - 6, 1), "gzip: invalid checksum");
+        rejected(changed(GOOD, GOOD.length - 2, 1), "gzip: invalid checksum");
+        rejected(join(GOOD, ascii("abc")), "unexpected EOF");
+        rejected(join(GOOD, ascii("x".repeat(20))), "gzip: invalid header");
+        rejected(join(GOOD, new byte[20]), "gzip: invalid header");
+        rejected(join(GOOD, gzip(ascii("abc"))), "3 unread uncompressed bytes remain");
+        rejected(join(GOOD, GOOD), TAR.length + " unread uncompressed bytes remain");
+        rejected(vector("damaged-truncated.snap"), FILE + "failed to read or write snapshot data: unexpected EOF");
+        rejected(vector("damaged-flipped-byte.snap"), INTEGRITY + "hash check failed for \"state.bin\"");
+        rejected(vector("damaged-missing-state.snap"), INTEGRITY + "hash check failed for \"state.bin\"");
     }
 
     private static byte[] changed(byte[] content, int at, int bits) {
@@ -140,7 +140,7 @@ class ArchiveReaderTest {
     }
 
     private static void refusedTar(byte[] tar, String text) {
-        refused(gzip(tar), text);
+        rejected(gzip(tar), text);
     }
 
     @Test
@@ -159,7 +159,7 @@ class ArchiveReaderTest {
                 "json: cannot unmarshal number into Go struct field Server.Configuration.Servers.ID of type"
                         + " raft.ServerID");
         cases.put("{\"Peers\":\"***\"}", "illegal base64 data at input byte 0");
-        cases.forEach((meta, text) -> refused(Variants.archive(ascii(meta), STATE), METADATA + text));
+        cases.forEach((meta, text) -> rejected(Variants.archive(ascii(meta), STATE), METADATA + text));
     }
 
     @Test
@@ -202,7 +202,7 @@ class ArchiveReaderTest {
         cases.put(list.replace("  ", ""), "expected space in input to match format");
         cases.put("zz  meta.json\n", "no hex data for %x string");
         cases.put("a".repeat(70_000) + "  meta.json\n", "bufio.Scanner: token too long");
-        cases.forEach((bad, text) -> refused(withList(bad), INTEGRITY + text));
+        cases.forEach((bad, text) -> rejected(withList(bad), INTEGRITY + text));
     }
 
     private static byte[] withList(String list) {
@@ -246,7 +246,7 @@ class ArchiveReaderTest {
         return bad;
     }
 
-    private static void refused(byte[] archive, String text) {
+    private static void rejected(byte[] archive, String text) {
         assertThatThrownBy(() -> read(archive))
                 .isInstanceOf(ArchiveException.class)
                 .hasMessage(text);

@@ -16,7 +16,7 @@ import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Method;
+import dev.praetor.protocol.Method;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,13 +39,13 @@ record AclApi(Api api, CommonParameters common, AclGuard guard) {
     /** Wraps a handler so that it rejects requests when ACLs are disabled. */
     Handler endpoint(Handler handler) {
         return guard.unlessOff(request -> {
-            common.refuseEnterprise(request);
+            common.rejectEnterprise(request);
             return handler.handle(request);
         });
     }
 
     <Q, R> Reply<R> call(Method<Q, R> method, Q args, Request request) {
-        return api.router().call(method, args, common.caller(request)).map(answer -> answer.value());
+        return api.router().call(method, args, common.caller(request)).map(response -> response.value());
     }
 
     WriteRequest writer(Request request) {

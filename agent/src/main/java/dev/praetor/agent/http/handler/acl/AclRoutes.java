@@ -9,8 +9,6 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Responses;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.acl.ACLAuthorizationRequest;
-import dev.praetor.model.acl.ACLAuthorizationRequestCodec;
 import dev.praetor.model.acl.ACLAuthorizationResponseCodec;
 import dev.praetor.model.acl.ACLInitialTokenBootstrapRequest;
 import dev.praetor.model.acl.ACLInitialTokenBootstrapRequestCodec;
@@ -24,12 +22,14 @@ import dev.praetor.model.acl.ACLTokenBootstrapped;
 import dev.praetor.model.acl.ACLTokenBootstrappedCodec;
 import dev.praetor.model.acl.ACLTokenCodec;
 import dev.praetor.model.acl.RemoteACLAuthorizationRequest;
+import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
+import dev.praetor.model.acl.rule.ACLAuthorizationRequestCodec;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.Codecs;
-import dev.praetor.server.route.AclMethods;
+import dev.praetor.protocol.AclMethods;
 import java.util.List;
 
 /** Registers the ACL endpoints, and implements those not tied to an object type (http-api.md rows 1 to 4 and 37). */
@@ -109,14 +109,14 @@ public final class AclRoutes {
     }
 
     private Reply<Response> authorize(Request request) {
-        List<ACLAuthorizationRequest> questions =
+        List<ACLAuthorizationRequest> requests =
                 AclApi.body(request, Codecs.list(ACLAuthorizationRequestCodec.INSTANCE), AclApi.BODY);
-        if (questions.size() > MAX_AUTHORIZATIONS) {
+        if (requests.size() > MAX_AUTHORIZATIONS) {
             throw new HttpError(400, "Refusing to process more than " + MAX_AUTHORIZATIONS + " authorizations at once");
         }
         RemoteACLAuthorizationRequest call = new RemoteACLAuthorizationRequest(
-                acl.common().datacenter(request), questions, acl.common().options(request));
+                acl.common().datacenter(request), requests, acl.common().options(request));
         return acl.call(AclMethods.AUTHORIZE, call, request)
-                .map(answers -> Response.json(JsonLists.encode(answers, ACLAuthorizationResponseCodec.INSTANCE)));
+                .map(responses -> Response.json(JsonLists.encode(responses, ACLAuthorizationResponseCodec.INSTANCE)));
     }
 }

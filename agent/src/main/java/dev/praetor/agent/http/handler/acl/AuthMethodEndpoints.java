@@ -14,7 +14,7 @@ import dev.praetor.model.acl.ACLAuthMethodListRequest;
 import dev.praetor.model.acl.ACLAuthMethodListStubCodec;
 import dev.praetor.model.acl.ACLAuthMethodSetRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.AclMethods;
+import dev.praetor.protocol.AclMethods;
 import java.util.List;
 
 /** {@code /v1/acl/auth-method} and {@code /v1/acl/auth-methods} (http-api.md rows 22 to 26). */
@@ -31,7 +31,8 @@ record AuthMethodEndpoints(AclApi acl) {
         ACLAuthMethodListRequest call =
                 new ACLAuthMethodListRequest(acl.common().datacenter(request), options);
         return QueryMetaHeaders.onFailure(acl.call(AclMethods.AUTH_METHOD_LIST, call, request)
-                .map(answer -> AclApi.list(answer.authMethods(), ACLAuthMethodListStubCodec.INSTANCE, answer.meta())));
+                .map(response ->
+                        AclApi.list(response.authMethods(), ACLAuthMethodListStubCodec.INSTANCE, response.meta())));
     }
 
     private Reply<Response> one(Request request) {
@@ -48,8 +49,8 @@ record AuthMethodEndpoints(AclApi acl) {
         ACLAuthMethodGetRequest call =
                 new ACLAuthMethodGetRequest(name, acl.common().datacenter(request), options);
         return QueryMetaHeaders.onFailure(acl.call(AclMethods.AUTH_METHOD_READ, call, request)
-                .map(answer ->
-                        AclApi.one(answer.authMethod(), ACLAuthMethodCodec.INSTANCE, answer.meta(), "auth method")));
+                .map(response -> AclApi.one(
+                        response.authMethod(), ACLAuthMethodCodec.INSTANCE, response.meta(), "auth method")));
     }
 
     /**

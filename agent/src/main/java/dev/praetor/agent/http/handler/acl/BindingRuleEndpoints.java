@@ -13,7 +13,7 @@ import dev.praetor.model.acl.ACLBindingRuleGetRequest;
 import dev.praetor.model.acl.ACLBindingRuleListRequest;
 import dev.praetor.model.acl.ACLBindingRuleSetRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.AclMethods;
+import dev.praetor.protocol.AclMethods;
 import java.util.List;
 
 /** {@code /v1/acl/binding-rule} and {@code /v1/acl/binding-rules} (http-api.md rows 17 to 21). */
@@ -30,7 +30,7 @@ record BindingRuleEndpoints(AclApi acl) {
         ACLBindingRuleListRequest call = new ACLBindingRuleListRequest(
                 request.parameters().text("authmethod"), acl.common().datacenter(request), options);
         return QueryMetaHeaders.onFailure(acl.call(AclMethods.BINDING_RULE_LIST, call, request)
-                .map(answer -> AclApi.list(answer.bindingRules(), ACLBindingRuleCodec.INSTANCE, answer.meta())));
+                .map(response -> AclApi.list(response.bindingRules(), ACLBindingRuleCodec.INSTANCE, response.meta())));
     }
 
     private Reply<Response> one(Request request) {
@@ -47,8 +47,8 @@ record BindingRuleEndpoints(AclApi acl) {
         ACLBindingRuleGetRequest call =
                 new ACLBindingRuleGetRequest(id, acl.common().datacenter(request), options);
         return QueryMetaHeaders.onFailure(acl.call(AclMethods.BINDING_RULE_READ, call, request)
-                .map(answer ->
-                        AclApi.one(answer.bindingRule(), ACLBindingRuleCodec.INSTANCE, answer.meta(), "binding rule")));
+                .map(response -> AclApi.one(
+                        response.bindingRule(), ACLBindingRuleCodec.INSTANCE, response.meta(), "binding rule")));
     }
 
     /**

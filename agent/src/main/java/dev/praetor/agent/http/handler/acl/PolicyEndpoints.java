@@ -16,7 +16,7 @@ import dev.praetor.model.acl.ACLPolicyListStubCodec;
 import dev.praetor.model.acl.ACLPolicySetRequest;
 import dev.praetor.model.acl.rule.RuleSet;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.AclMethods;
+import dev.praetor.protocol.AclMethods;
 import java.util.List;
 
 /** {@code /v1/acl/policy} and {@code /v1/acl/policies} (http-api.md rows 5 to 10). */
@@ -39,7 +39,7 @@ record PolicyEndpoints(AclApi acl) {
         QueryOptions options = acl.common().options(request);
         ACLPolicyListRequest call = new ACLPolicyListRequest(acl.common().datacenter(request), options);
         return QueryMetaHeaders.onFailure(acl.call(AclMethods.POLICY_LIST, call, request)
-                .map(answer -> AclApi.list(answer.policies(), ACLPolicyListStubCodec.INSTANCE, answer.meta())));
+                .map(response -> AclApi.list(response.policies(), ACLPolicyListStubCodec.INSTANCE, response.meta())));
     }
 
     private Reply<Response> one(Request request) {
@@ -60,7 +60,7 @@ record PolicyEndpoints(AclApi acl) {
         ACLPolicyGetRequest call =
                 new ACLPolicyGetRequest(id, name, acl.common().datacenter(request), options);
         return QueryMetaHeaders.onFailure(acl.call(AclMethods.POLICY_READ, call, request)
-                .map(answer -> AclApi.one(answer.policy(), ACLPolicyCodec.INSTANCE, answer.meta(), "policy")));
+                .map(response -> AclApi.one(response.policy(), ACLPolicyCodec.INSTANCE, response.meta(), "policy")));
     }
 
     private Reply<Response> create(Request request) {

@@ -13,7 +13,7 @@ import dev.praetor.model.acl.ACLRoleGetRequest;
 import dev.praetor.model.acl.ACLRoleListRequest;
 import dev.praetor.model.acl.ACLRoleSetRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.AclMethods;
+import dev.praetor.protocol.AclMethods;
 import java.util.List;
 
 /** {@code /v1/acl/role} and {@code /v1/acl/roles} (http-api.md rows 11 to 16). */
@@ -34,7 +34,7 @@ record RoleEndpoints(AclApi acl) {
         ACLRoleListRequest call = new ACLRoleListRequest(
                 request.parameters().text("policy"), acl.common().datacenter(request), options);
         return QueryMetaHeaders.onFailure(acl.call(AclMethods.ROLE_LIST, call, request)
-                .map(answer -> AclApi.list(answer.roles(), ACLRoleCodec.INSTANCE, answer.meta())));
+                .map(response -> AclApi.list(response.roles(), ACLRoleCodec.INSTANCE, response.meta())));
     }
 
     private Reply<Response> one(Request request) {
@@ -50,7 +50,7 @@ record RoleEndpoints(AclApi acl) {
         QueryOptions options = acl.common().options(request);
         ACLRoleGetRequest call = new ACLRoleGetRequest(id, name, acl.common().datacenter(request), options);
         return QueryMetaHeaders.onFailure(acl.call(AclMethods.ROLE_READ, call, request)
-                .map(answer -> AclApi.one(answer.role(), ACLRoleCodec.INSTANCE, answer.meta(), "role")));
+                .map(response -> AclApi.one(response.role(), ACLRoleCodec.INSTANCE, response.meta(), "role")));
     }
 
     /**

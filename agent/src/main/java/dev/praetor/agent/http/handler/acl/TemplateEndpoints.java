@@ -36,8 +36,8 @@ record TemplateEndpoints(AclApi acl) {
     }
 
     /** Checks the token first, as Consul does. */
-    private Handler behindGuard(Answer answer) {
-        return acl.endpoint(acl.guard().aclRead(request -> Reply.of(answer.to(request))));
+    private Handler behindGuard(Answer response) {
+        return acl.endpoint(acl.guard().aclRead(request -> Reply.of(response.to(request))));
     }
 
     private interface Answer {
@@ -70,9 +70,9 @@ record TemplateEndpoints(AclApi acl) {
         }
         ACLTemplatedPolicyVariables variables =
                 AclApi.body(request, ACLTemplatedPolicyVariablesCodec.INSTANCE, AclApi.BODY);
-        String fault = SyntheticPolicies.fault(template, variables.name());
-        if (fault != null) {
-            throw new HttpError(400, "validation error for templated policy: " + GoQuote.quote(name) + ": " + fault);
+        String error = SyntheticPolicies.error(template, variables.name());
+        if (error != null) {
+            throw new HttpError(400, "validation error for templated policy: " + GoQuote.quote(name) + ": " + error);
         }
         return AclApi.json(
                 ContentHash.with(IdentityPolicies.policy(template, variables.name(), null)), ACLPolicyCodec.INSTANCE);

@@ -18,7 +18,7 @@ import dev.praetor.model.acl.ACLTokenListStubCodec;
 import dev.praetor.model.acl.ACLTokenResponse;
 import dev.praetor.model.acl.ACLTokenSetRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.AclMethods;
+import dev.praetor.protocol.AclMethods;
 import java.util.List;
 
 /** {@code /v1/acl/token} and {@code /v1/acl/tokens} (http-api.md rows 27 to 33). */
@@ -46,7 +46,7 @@ record TokenEndpoints(AclApi acl) {
                 acl.common().datacenter(request),
                 options);
         return QueryMetaHeaders.onFailure(acl.call(AclMethods.TOKEN_LIST, call, request)
-                .map(answer -> AclApi.list(answer.tokens(), ACLTokenListStubCodec.INSTANCE, answer.meta())));
+                .map(response -> AclApi.list(response.tokens(), ACLTokenListStubCodec.INSTANCE, response.meta())));
     }
 
     private Reply<Response> self(Request request) {
@@ -79,7 +79,7 @@ record TokenEndpoints(AclApi acl) {
         ACLTokenGetRequest call =
                 new ACLTokenGetRequest(id, type, expanded, acl.common().datacenter(request), options);
         return QueryMetaHeaders.onFailure(
-                acl.call(AclMethods.TOKEN_READ, call, request).map(answer -> shown(answer, expanded)));
+                acl.call(AclMethods.TOKEN_READ, call, request).map(response -> shown(response, expanded)));
     }
 
     private static Response shown(ACLTokenResponse answer, boolean expanded) {

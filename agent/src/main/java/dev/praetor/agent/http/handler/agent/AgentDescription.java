@@ -3,7 +3,7 @@ package dev.praetor.agent.http.handler.agent;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.Coord;
-import dev.praetor.server.Pools;
+import dev.praetor.server.cluster.Pools;
 import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +17,12 @@ public interface AgentDescription {
 
     boolean server();
 
-    /** Returns the gossip pools. Only for handlers wrapped in {@link OnceInPools}. */
+    /** Returns the gossip pools. Only for handlers wrapped in {@link GossipReadyGate}. */
     Pools pools();
 
     /**
      * Returns the network coordinate, or {@code null} if coordinates are disabled. Only for handlers wrapped in
-     * {@link OnceInPools}.
+     * {@link GossipReadyGate}.
      */
     @Nullable
     Coord coordinate();
@@ -32,7 +32,7 @@ public interface AgentDescription {
 
     /**
      * Returns the statistics by section, as {@code consul info} prints them. Only for handlers wrapped in
-     * {@link OnceInPools}.
+     * {@link GossipReadyGate}.
      */
     SortedMap<String, SortedMap<String, String>> stats();
 

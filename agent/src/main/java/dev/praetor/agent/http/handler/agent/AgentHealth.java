@@ -65,7 +65,7 @@ final class AgentHealth {
     }
 
     /** Builds the response, as plain text or JSON. */
-    static Response answer(Request request, int status, String reason, byte[] json) {
+    static Response response(Request request, int status, String reason, byte[] json) {
         boolean text = wantsText(request);
         byte[] body = text ? reason.getBytes(StandardCharsets.UTF_8) : json;
         String contentType = text ? "text/plain" : Response.JSON;

@@ -58,10 +58,13 @@ public final class AgentRoutes {
             Reload.Action reload) {
         AclGuard guard = api.guard();
         CommonParameters parameters = api.parameters();
-        routes.listing("/v1/agent/self", GET, guard.agentRead(new OnceInPools(pools, new Self(agent))))
+        routes.listing("/v1/agent/self", GET, guard.agentRead(new GossipReadyGate(pools, new Self(agent))))
                 .route("/v1/agent/host", GET, guard.operatorRead(new Host(blocking)))
                 .route("/v1/agent/version", GET, AclGuard.open(new VersionInfo()))
-                .listing("/v1/agent/members", GET, guard.by(OnceInPools.before(pools, new Members(parameters, agent))))
+                .listing(
+                        "/v1/agent/members",
+                        GET,
+                        guard.by(GossipReadyGate.before(pools, new Members(parameters, agent))))
                 .listing("/v1/agent/metrics", GET, guard.agentRead(new MetricsRead(metrics)))
                 .route(
                         "/v1/agent/metrics/stream",
@@ -70,11 +73,14 @@ public final class AgentRoutes {
                 .route("/v1/agent/monitor", GET, guard.agentReadStream(api.timers(), new Monitor(logs)))
                 .route("/v1/agent/leave", PUT, guard.agentWrite(new Leave(api.timers(), leave)))
                 .route("/v1/agent/reload", PUT, guard.agentWrite(new Reload(blocking, reload)))
-                .route("/v1/agent/join/", PUT, guard.agentWrite(new OnceInPools(pools, new Join(parameters, agent))))
+                .route(
+                        "/v1/agent/join/",
+                        PUT,
+                        guard.agentWrite(new GossipReadyGate(pools, new Join(parameters, agent))))
                 .route(
                         "/v1/agent/force-leave/",
                         PUT,
-                        guard.operatorWrite(new OnceInPools(pools, new ForceLeave(parameters, agent))))
+                        guard.operatorWrite(new GossipReadyGate(pools, new ForceLeaveHandler(parameters, agent))))
                 .route("/v1/agent/token/", PUT, guard.unlessOff(guard.agentWrite(new TokenUpdate(tokens, blocking))));
     }
 }

@@ -19,10 +19,10 @@ public final class CheckDeregister implements LocalHandler {
 
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {
-        api.parameters().refuseEnterprise(request);
+        api.parameters().rejectEnterprise(request);
         String id = request.argumentText();
-        return rights -> {
-            LocalWrites.check(rights, api.check(id).check());
+        return permissions -> {
+            LocalWrites.check(permissions, api.check(id).check());
             Reply<Done> removal = api.registrar().deregisterCheck(id);
             if (removal == null) {
                 throw LocalApi.unknownCheck(id);

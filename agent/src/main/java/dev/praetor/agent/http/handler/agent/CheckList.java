@@ -31,14 +31,14 @@ public final class CheckList implements LocalHandler {
 
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {
-        api.parameters().refuseEnterprise(request);
-        return rights -> {
+        api.parameters().rejectEnterprise(request);
+        return permissions -> {
             Filter<HealthCheck> filter = filter(request);
             JsonWriter out = new JsonWriter();
             boolean hidden = false;
             out.beginObject();
             for (LocalCheck check : api.state().snapshot().checks().values()) {
-                if (!mayRead(rights, check.check())) {
+                if (!mayRead(permissions, check.check())) {
                     hidden = true;
                 } else if (filter.test(check.check())) {
                     out.mapKey(check.id());
@@ -46,14 +46,14 @@ public final class CheckList implements LocalHandler {
                 }
             }
             out.endObject();
-            return Reply.of(QueryMetaHeaders.filtered(Response.json(out.toByteArray()), rights, hidden));
+            return Reply.of(QueryMetaHeaders.filtered(Response.json(out.toByteArray()), permissions, hidden));
         };
     }
 
-    private static boolean mayRead(Permissions rights, HealthCheck check) {
+    private static boolean mayRead(Permissions permissions, HealthCheck check) {
         return check.serviceName().isEmpty()
-                ? rights.allows(Resource.NODE, Access.READ, check.node())
-                : rights.allows(Resource.SERVICE, Access.READ, check.serviceName());
+                ? permissions.allows(Resource.NODE, Access.READ, check.node())
+                : permissions.allows(Resource.SERVICE, Access.READ, check.serviceName());
     }
 
     /** Only a syntax error has the usual prefix here (http-api.md 1.2). */

@@ -29,7 +29,7 @@ public final class CheckRegister implements LocalHandler {
 
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {
-        api.parameters().refuseEnterprise(request);
+        api.parameters().rejectEnterprise(request);
         CheckDefinition definition = Bodies.read(request, CheckDefinitionCodec.INSTANCE, JsonMode.STRICT);
         if (definition.name().isEmpty()) {
             throw new HttpError(400, "Missing check name");
@@ -37,16 +37,16 @@ public final class CheckRegister implements LocalHandler {
         if (!CheckRules.isStatus(definition.status())) {
             throw new HttpError(400, "Bad check status");
         }
-        return rights -> register(request, definition, rights);
+        return permissions -> register(request, definition, permissions);
     }
 
-    private Reply<Response> register(Request request, CheckDefinition definition, Permissions rights) {
+    private Reply<Response> register(Request request, CheckDefinition definition, Permissions permissions) {
         String violation = CheckRules.violation(definition.type());
         if (violation != null) {
             throw new HttpError(400, "Invalid check: " + violation);
         }
         try {
-            require(rights, definition);
+            require(permissions, definition);
             return LocalApi.emptyAfter(api.registrar().registerCheck(definition, api.token(request), Origin.API));
         } catch (UnknownServiceException cause) {
             throw new HttpError(404, String.valueOf(cause.getMessage()));
@@ -56,7 +56,7 @@ public final class CheckRegister implements LocalHandler {
     }
 
     /** Requires write permission on the new check and on any check that it replaces. */
-    private void require(Permissions rights, CheckDefinition definition) {
+    private void require(Permissions permissions, CheckDefinition definition) {
         LocalSnapshot snapshot = api.state().snapshot();
         String service = "";
         if (!definition.serviceId().isEmpty()) {
@@ -66,10 +66,10 @@ public final class CheckRegister implements LocalHandler {
             }
             service = local.service().service();
         }
-        LocalWrites.check(rights, service, api.node().name());
+        LocalWrites.check(permissions, service, api.node().name());
         LocalCheck replaced = snapshot.check(definition.effectiveId());
         if (replaced != null) {
-            LocalWrites.check(rights, replaced.check());
+            LocalWrites.check(permissions, replaced.check());
         }
     }
 }

@@ -30,23 +30,23 @@ public final class HealthById implements LocalHandler {
         if (id.isEmpty()) {
             throw new HttpError(500, "Missing serviceID");
         }
-        api.parameters().refuseEnterprise(request);
-        return rights -> Reply.of(answer(request, id, rights));
+        api.parameters().rejectEnterprise(request);
+        return permissions -> Reply.of(response(request, id, permissions));
     }
 
-    private Response answer(Request request, String id, Permissions rights) {
+    private Response response(Request request, String id, Permissions permissions) {
         LocalSnapshot snapshot = api.state().snapshot();
         LocalService service = snapshot.service(id);
         if (service == null) {
             String reason = "ServiceId " + id + " not found";
-            return AgentHealth.answer(request, 404, reason, encode(AgentHealth.of(null, null)));
+            return AgentHealth.response(request, 404, reason, encode(AgentHealth.of(null, null)));
         }
-        rights.require(Resource.SERVICE, Access.READ, service.service().service());
+        permissions.require(Resource.SERVICE, Access.READ, service.service().service());
         List<LocalCheck> checks = AgentHealth.checks(snapshot, id);
         ServiceHealth health =
                 AgentHealth.of(AgentServices.of(service, api.node().datacenter()), checks);
         String status = health.aggregatedStatus();
-        return AgentHealth.answer(request, AgentHealth.httpStatus(status), status, encode(health));
+        return AgentHealth.response(request, AgentHealth.httpStatus(status), status, encode(health));
     }
 
     private static byte[] encode(ServiceHealth health) {

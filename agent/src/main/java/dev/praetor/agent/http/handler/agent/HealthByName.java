@@ -30,14 +30,14 @@ public final class HealthByName implements LocalHandler {
         if (name.isEmpty()) {
             throw new HttpError(500, "Missing service Name");
         }
-        api.parameters().refuseEnterprise(request);
-        return rights -> {
-            rights.require(Resource.SERVICE, Access.READ, name);
-            return Reply.of(answer(request, name));
+        api.parameters().rejectEnterprise(request);
+        return permissions -> {
+            permissions.require(Resource.SERVICE, Access.READ, name);
+            return Reply.of(response(request, name));
         };
     }
 
-    private Response answer(Request request, String name) {
+    private Response response(Request request, String name) {
         LocalSnapshot snapshot = api.state().snapshot();
         List<ServiceHealth> instances = new ArrayList<>();
         String worst = "passing";
@@ -51,9 +51,9 @@ public final class HealthByName implements LocalHandler {
         }
         byte[] json = encode(instances);
         if (instances.isEmpty()) {
-            return AgentHealth.answer(request, 404, "ServiceName " + name + " Not Found", json);
+            return AgentHealth.response(request, 404, "ServiceName " + name + " Not Found", json);
         }
-        return AgentHealth.answer(request, AgentHealth.httpStatus(worst), worst, json);
+        return AgentHealth.response(request, AgentHealth.httpStatus(worst), worst, json);
     }
 
     private static byte[] encode(List<ServiceHealth> instances) {

@@ -25,7 +25,7 @@ public final class Join implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        parameters.refusePartition(request);
+        parameters.rejectPartition(request);
         String address = request.argumentText();
         boolean wan = !request.parameters().text("wan").isEmpty();
         if (wan && !agent.server()) {
@@ -37,11 +37,11 @@ public final class Join implements Handler {
         }
         Reply<Integer> joined = new LoggedJoin(wan ? "WAN" : "LAN", pool).join(List.of(address));
         PendingReply<Response> reply = new PendingReply<>(joined::cancel);
-        joined.whenDone(outcome -> reply.complete(answer(outcome)));
+        joined.whenDone(outcome -> reply.complete(response(outcome)));
         return reply;
     }
 
-    private static Outcome<Response> answer(Outcome<Integer> outcome) {
+    private static Outcome<Response> response(Outcome<Integer> outcome) {
         return switch (outcome) {
             case Outcome.Success<Integer> joined -> new Outcome.Success<>(Response.empty());
             case Outcome.Failure<Integer>(Throwable cause) ->

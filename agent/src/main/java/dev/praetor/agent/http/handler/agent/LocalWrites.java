@@ -21,41 +21,41 @@ final class LocalWrites {
     private LocalWrites() {}
 
     /** Requires write permission on a service. */
-    static void service(Permissions rights, String name) {
-        rights.require(Resource.SERVICE, Access.WRITE, name);
+    static void service(Permissions permissions, String name) {
+        permissions.require(Resource.SERVICE, Access.WRITE, name);
     }
 
     /** Registering a service also needs permission on the service and the checks that it replaces, and on a proxy's destination. */
-    static void registration(Permissions rights, LocalSnapshot snapshot, ServiceDefinition definition) {
-        service(rights, definition.name());
+    static void registration(Permissions permissions, LocalSnapshot snapshot, ServiceDefinition definition) {
+        service(permissions, definition.name());
         LocalService replaced = snapshot.service(definition.effectiveId());
         if (replaced != null) {
-            service(rights, replaced.service().service());
+            service(permissions, replaced.service().service());
         }
         if (definition.kind().equals(PROXY) && definition.proxy() != null) {
-            service(rights, definition.proxy().destinationServiceName());
+            service(permissions, definition.proxy().destinationServiceName());
         }
         for (String checkId : Conversions.serviceCheckIds(definition)) {
             LocalCheck existing = snapshot.check(checkId);
             if (existing != null) {
-                check(rights, existing.check());
+                check(permissions, existing.check());
             }
         }
     }
 
     /** Requires write permission on the check's service, or on the node for a node check. */
-    static void check(Permissions rights, HealthCheck check) {
-        check(rights, check.serviceName(), check.node());
+    static void check(Permissions permissions, HealthCheck check) {
+        check(permissions, check.serviceName(), check.node());
     }
 
     /**
      * @param service empty for a node check
      */
-    static void check(Permissions rights, String service, String node) {
+    static void check(Permissions permissions, String service, String node) {
         if (service.isEmpty()) {
-            rights.require(Resource.NODE, Access.WRITE, node);
+            permissions.require(Resource.NODE, Access.WRITE, node);
         } else {
-            service(rights, service);
+            service(permissions, service);
         }
     }
 }

@@ -3,7 +3,7 @@ package dev.praetor.agent.http.handler.agent;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.gossip.Member;
 import dev.praetor.model.wire.GoStruct;
-import dev.praetor.server.members.PraetorMark;
+import dev.praetor.server.members.PraetorTag;
 import dev.praetor.server.members.RaftClusters;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,12 +28,12 @@ public record MemberView(
         int delegateCur) {
 
     public static MemberView of(Member member) {
-        return of(member, PraetorMark.without(member.tags()));
+        return of(member, PraetorTag.without(member.tags()));
     }
 
     /** Like {@link #of(Member)}, but keeps the tag that names a server's Raft cluster. */
     static MemberView withCluster(Member member) {
-        Map<String, String> tags = new TreeMap<>(PraetorMark.without(member.tags()));
+        Map<String, String> tags = new TreeMap<>(PraetorTag.without(member.tags()));
         if (!member.tag(RaftClusters.TAG).isEmpty()) {
             tags.put(RaftClusters.TAG, member.tag(RaftClusters.TAG));
         }

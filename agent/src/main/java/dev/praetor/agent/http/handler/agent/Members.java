@@ -39,18 +39,18 @@ public final class Members implements LocalHandler {
         if (wan && !segment.isEmpty() && !segment.equals("_all")) {
             throw new HttpError(400, "Cannot provide a segment with wan=true");
         }
-        parameters.refusePartition(request);
+        parameters.rejectPartition(request);
         if (!segment.isEmpty() && !segment.equals("_all")) {
             throw new HttpError(500, "Network segments are not supported in this version of Consul");
         }
-        return rights -> Reply.of(answer(request, wan, rights));
+        return permissions -> Reply.of(response(request, wan, permissions));
     }
 
-    private Response answer(Request request, boolean wan, Permissions rights) {
+    private Response response(Request request, boolean wan, Permissions permissions) {
         Pool pool = wan ? agent.pools().wan() : agent.pools().lan();
         List<Member> all = pool == null ? List.of() : pool.members();
         List<Member> visible = all.stream()
-                .filter(member -> rights.allows(Resource.NODE, Access.READ, member.name()))
+                .filter(member -> permissions.allows(Resource.NODE, Access.READ, member.name()))
                 .toList();
         Filter<MemberView> filter = CommonParameters.filter(request, MemberSelectors.ALL);
         int clusters = RaftClusters.conflicting(all).size();
@@ -61,7 +61,7 @@ public final class Members implements LocalHandler {
         JsonWriter out = new JsonWriter();
         out.list(pool == null && !agent.server() ? null : shown, MemberViewCodec.INSTANCE);
         Response response =
-                QueryMetaHeaders.filtered(Response.json(out.toByteArray()), rights, visible.size() < all.size());
+                QueryMetaHeaders.filtered(Response.json(out.toByteArray()), permissions, visible.size() < all.size());
         return clusters == 0 ? response : response.with("X-Praetor-Raft-Clusters", Integer.toString(clusters));
     }
 }

@@ -17,7 +17,7 @@ public final class MetricsRead implements Handler {
     private static final String OFF = "Prometheus is not enabled since its retention time is not positive";
     /** Consul returns an empty body here. Scrapers skip this comment, and it tells a human what to do. */
     private static final byte[] REMEDY =
-            "# There are no metrics for Prometheus: set telemetry.prometheus_retention_time, for example to \"60s\", and start the agent again.\n"
+            "# Prometheus metrics are disabled: set telemetry.prometheus_retention_time, for example to \"60s\", and restart the agent.\n"
                     .getBytes(StandardCharsets.UTF_8);
 
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";

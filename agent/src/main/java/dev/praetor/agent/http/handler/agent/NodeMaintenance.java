@@ -20,11 +20,11 @@ public final class NodeMaintenance implements LocalHandler {
 
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {
-        MaintenanceParameters wanted = MaintenanceParameters.of(request);
-        return rights -> {
-            rights.require(Resource.NODE, Access.WRITE, api.node().name());
+        MaintenanceParameters expected = MaintenanceParameters.of(request);
+        return permissions -> {
+            permissions.require(Resource.NODE, Access.WRITE, api.node().name());
             return LocalApi.emptyAfter(
-                    api.registrar().nodeMaintenance(wanted.enable(), wanted.reason(), api.token(request)));
+                    api.registrar().nodeMaintenance(expected.enable(), expected.reason(), api.token(request)));
         };
     }
 }

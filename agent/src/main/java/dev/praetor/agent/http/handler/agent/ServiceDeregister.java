@@ -19,10 +19,10 @@ public final class ServiceDeregister implements LocalHandler {
 
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {
-        api.parameters().refuseEnterprise(request);
+        api.parameters().rejectEnterprise(request);
         String id = request.argumentText();
-        return rights -> {
-            LocalWrites.service(rights, api.service(id).service().service());
+        return permissions -> {
+            LocalWrites.service(permissions, api.service(id).service().service());
             Reply<Done> removal = api.registrar().deregisterService(id);
             if (removal == null) {
                 throw LocalApi.unknownService(id);

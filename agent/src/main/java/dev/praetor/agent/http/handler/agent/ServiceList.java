@@ -27,14 +27,14 @@ public final class ServiceList implements LocalHandler {
 
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {
-        api.parameters().refuseEnterprise(request);
-        return rights -> {
+        api.parameters().rejectEnterprise(request);
+        return permissions -> {
             Filter<NodeService> filter = CommonParameters.filter(request, NodeServiceSelectors.ALL);
             JsonWriter out = new JsonWriter();
             boolean hidden = false;
             out.beginObject();
             for (LocalService service : api.state().snapshot().services().values()) {
-                if (!rights.allows(
+                if (!permissions.allows(
                         Resource.SERVICE, Access.READ, service.service().service())) {
                     hidden = true;
                 } else if (filter.test(AgentServices.selectable(service))) {
@@ -43,7 +43,7 @@ public final class ServiceList implements LocalHandler {
                 }
             }
             out.endObject();
-            return Reply.of(QueryMetaHeaders.filtered(Response.json(out.toByteArray()), rights, hidden));
+            return Reply.of(QueryMetaHeaders.filtered(Response.json(out.toByteArray()), permissions, hidden));
         };
     }
 }

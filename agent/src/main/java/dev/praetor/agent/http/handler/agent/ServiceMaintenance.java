@@ -20,12 +20,12 @@ public final class ServiceMaintenance implements LocalHandler {
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {
         String id = request.requiredArgument("Missing service ID");
-        MaintenanceParameters wanted = MaintenanceParameters.of(request);
-        api.parameters().refuseEnterprise(request);
-        return rights -> {
-            LocalWrites.service(rights, api.service(id).service().service());
+        MaintenanceParameters expected = MaintenanceParameters.of(request);
+        api.parameters().rejectEnterprise(request);
+        return permissions -> {
+            LocalWrites.service(permissions, api.service(id).service().service());
             Reply<Done> change =
-                    api.registrar().serviceMaintenance(id, wanted.enable(), wanted.reason(), api.token(request));
+                    api.registrar().serviceMaintenance(id, expected.enable(), expected.reason(), api.token(request));
             if (change == null) {
                 throw LocalApi.unknownService(id);
             }

@@ -27,32 +27,32 @@ public final class ServiceRead implements LocalHandler {
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {
         Duration wait = wait(request);
-        api.parameters().refuseEnterprise(request);
+        api.parameters().rejectEnterprise(request);
         String id = request.argumentText();
-        return rights -> {
-            LocalService service = find(id, rights);
+        return permissions -> {
+            LocalService service = find(id, permissions);
             AgentService shown = AgentServices.hashed(service, api.node().datacenter());
             if (!shown.contentHash().equals(request.parameters().text("hash"))) {
-                return Reply.of(answer(shown));
+                return Reply.of(response(shown));
             }
             return new HashWait(api, id, service, wait)
                     .begin()
-                    .then(nothing -> api.guard().rights(request))
-                    .map(now -> answer(
+                    .then(nothing -> api.guard().permissions(request))
+                    .map(now -> response(
                             AgentServices.hashed(find(id, now), api.node().datacenter())));
         };
     }
 
-    private LocalService find(String id, Permissions rights) {
+    private LocalService find(String id, Permissions permissions) {
         LocalService service = api.state().snapshot().service(id);
         if (service == null) {
             throw new HttpError(404, "unknown service ID: " + id);
         }
-        rights.require(Resource.SERVICE, Access.READ, service.service().service());
+        permissions.require(Resource.SERVICE, Access.READ, service.service().service());
         return service;
     }
 
-    private static Response answer(AgentService service) {
+    private static Response response(AgentService service) {
         return Response.json(JsonWriter.encode(service, AgentServiceCodec.INSTANCE))
                 .with("X-Consul-Contenthash", service.contentHash());
     }

@@ -26,12 +26,12 @@ public final class ServiceRegister implements LocalHandler {
 
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {
-        api.parameters().refuseEnterprise(request);
+        api.parameters().rejectEnterprise(request);
         ServiceDefinition definition = Bodies.read(request, ServiceDefinitionCodec.INSTANCE, JsonMode.STRICT);
-        refuse(ServiceRules.firstViolation(definition));
-        return rights -> {
-            refuse(ServiceRules.violation(definition));
-            LocalWrites.registration(rights, api.state().snapshot(), definition);
+        reject(ServiceRules.firstViolation(definition));
+        return permissions -> {
+            reject(ServiceRules.violation(definition));
+            LocalWrites.registration(permissions, api.state().snapshot(), definition);
             try {
                 return LocalApi.emptyAfter(api.registrar()
                         .registerService(definition, api.token(request), Origin.API, replacesChecks(request)));
@@ -41,7 +41,7 @@ public final class ServiceRegister implements LocalHandler {
         };
     }
 
-    private static void refuse(@Nullable String violation) {
+    private static void reject(@Nullable String violation) {
         if (violation != null) {
             throw new HttpError(400, violation);
         }

@@ -15,10 +15,10 @@ final class TtlUpdates {
 
     /** Fails with 404 if the check does not exist, or 500 if it is not a TTL check. */
     static Function<Permissions, Reply<Response>> update(LocalApi api, Request request, String status, String output) {
-        api.parameters().refuseEnterprise(request);
+        api.parameters().rejectEnterprise(request);
         String id = request.argumentText();
-        return rights -> {
-            LocalWrites.check(rights, api.check(id).check());
+        return permissions -> {
+            LocalWrites.check(permissions, api.check(id).check());
             Reply<Done> update = api.registrar().updateTtl(id, status, output);
             if (update == null) {
                 throw new HttpError(500, "CheckID \"" + id + "\" does not have associated TTL");

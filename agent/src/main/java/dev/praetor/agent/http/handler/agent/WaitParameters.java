@@ -18,9 +18,9 @@ final class WaitParameters {
      * @throws HttpError 400 if a parameter is malformed
      */
     static Duration of(Request request, QueryTimes times) {
-        Duration asked = parse(request.parameters().text("wait"));
+        Duration requested = parse(request.parameters().text("wait"));
         checkIndex(request.parameters().text("index"));
-        return times.of(asked);
+        return times.of(requested);
     }
 
     private static Duration parse(String wait) {

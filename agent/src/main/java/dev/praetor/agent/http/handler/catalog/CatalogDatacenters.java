@@ -15,7 +15,7 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.CatalogMethods;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -25,8 +25,8 @@ import java.util.List;
  * With {@code cached}, returns the cached list while it is fresh.
  */
 final class CatalogDatacenters implements Handler {
-    private static final CacheRequest<DatacentersRequest, List<String>> QUESTION =
-            CacheRequest.simple(Methods.CATALOG_LIST_DATACENTERS, DatacentersRequest::new);
+    private static final CacheRequest<DatacentersRequest, List<String>> REQUEST =
+            CacheRequest.simple(CatalogMethods.LIST_DATACENTERS, DatacentersRequest::new);
 
     private final Api api;
     private final CommonParameters common;
@@ -42,28 +42,28 @@ final class CatalogDatacenters implements Handler {
         try {
             options = common.consistency(request);
         } catch (HttpError error) {
-            return ask(request, plain())
-                    .map(list -> refused(error, shown(request, list.body().bytes())));
+            return call(request, plain())
+                    .map(list -> rejected(error, shown(request, list.body().bytes())));
         }
-        return ask(request, options.useCache() ? options : plain());
+        return call(request, options.useCache() ? options : plain());
     }
 
     private static QueryOptions plain() {
         return new QueryOptionsBuilder().build();
     }
 
-    private Reply<Response> ask(Request request, QueryOptions options) {
-        QueryOptions asked =
+    private Reply<Response> call(Request request, QueryOptions options) {
+        QueryOptions requested =
                 QueryOptionsBuilder.from(options).token(common.token(request)).build();
-        return CachedReads.answer(
+        return CachedReads.response(
                 api,
-                QUESTION,
-                asked,
+                REQUEST,
+                requested,
                 common.caller(request),
-                answer -> Response.json(JsonLists.encode(answer.value(), Codecs.STRING)));
+                response -> Response.json(JsonLists.encode(response.value(), Codecs.STRING)));
     }
 
-    private static Response refused(HttpError error, byte[] list) {
+    private static Response rejected(HttpError error, byte[] list) {
         return Response.text(error.status(), error.getMessage() + new String(list, StandardCharsets.UTF_8));
     }
 

@@ -13,7 +13,7 @@ import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.DeregisterRequestBuilder;
 import dev.praetor.model.request.DeregisterRequestCodec;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.CatalogMethods;
 
 /** {@code PUT /v1/catalog/deregister}: removes a check, a service or a node; row 69. */
 final class CatalogDeregister implements Handler {
@@ -27,15 +27,15 @@ final class CatalogDeregister implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         DeregisterRequest body = read(request);
         DeregisterRequest call = DeregisterRequestBuilder.from(body)
                 .datacenter(body.datacenter().isEmpty() ? api.datacenter() : body.datacenter())
                 .writeRequest(new WriteRequest(common.token(request)))
                 .build();
         return api.router()
-                .call(Methods.CATALOG_DEREGISTER, call, common.caller(request))
-                .map(answer -> Responses.TRUE);
+                .call(CatalogMethods.DEREGISTER, call, common.caller(request))
+                .map(response -> Responses.TRUE);
     }
 
     private static DeregisterRequest read(Request request) {

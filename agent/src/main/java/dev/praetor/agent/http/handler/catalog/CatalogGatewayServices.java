@@ -13,7 +13,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.CatalogMethods;
 
 /**
  * {@code GET /v1/catalog/gateway-services/<gateway>}: the services of a gateway; row 77. Gateways are not implemented
@@ -30,7 +30,7 @@ final class CatalogGatewayServices implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         if (request.argument().isEmpty()) {
             throw new HttpError(400, "Missing gateway name");
@@ -41,8 +41,8 @@ final class CatalogGatewayServices implements Handler {
                 .options(options)
                 .build();
         return QueryMetaHeaders.onFailure(api.router()
-                .call(Methods.CATALOG_SERVICE_NODES, call, common.caller(request))
-                .map(answer -> Responses.NO_LIST.with(
-                        QueryMetaHeaders.headers(answer.value().meta(), options))));
+                .call(CatalogMethods.SERVICE_NODES, call, common.caller(request))
+                .map(response -> Responses.NO_LIST.with(
+                        QueryMetaHeaders.headers(response.value().meta(), options))));
     }
 }

@@ -12,8 +12,8 @@ import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.catalog.NodeServicesCodec;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.RpcResponse;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -28,15 +28,15 @@ final class CatalogNode {
     private CatalogNode() {}
 
     static Handler handler(Api api) {
-        return new NodeRead<>(api, Methods.CATALOG_NODE_SERVICES, CatalogNode::answer);
+        return new NodeRead<>(api, CatalogMethods.NODE_SERVICES, CatalogNode::response);
     }
 
-    private static Response answer(RpcResponse<IndexedNodeServices> answer, QueryOptions options) {
+    private static Response response(RpcResponse<IndexedNodeServices> response, QueryOptions options) {
         return Response.json(
-                        answer.encodings(),
+                        response.encodings(),
                         Form.NODE,
-                        () -> encode(answer.value().nodeServices()))
-                .with(QueryMetaHeaders.headers(answer.value().meta(), options));
+                        () -> encode(response.value().nodeServices()))
+                .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 
     private static byte[] encode(@Nullable NodeServices services) {

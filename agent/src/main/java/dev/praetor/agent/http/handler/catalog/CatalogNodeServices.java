@@ -12,8 +12,8 @@ import dev.praetor.model.catalog.NodeServiceList;
 import dev.praetor.model.catalog.NodeServiceListCodec;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 
 /** {@code GET /v1/catalog/node-services/<node>}: a node by name or ID with its services as a list; row 76. */
@@ -26,15 +26,16 @@ final class CatalogNodeServices {
     private CatalogNodeServices() {}
 
     static Handler handler(Api api) {
-        return new NodeRead<>(api, Methods.CATALOG_NODE_SERVICE_LIST, CatalogNodeServices::answer);
+        return new NodeRead<>(api, CatalogMethods.NODE_SERVICE_LIST, CatalogNodeServices::response);
     }
 
-    private static Response answer(RpcResponse<IndexedNodeServiceList> answer, QueryOptions options) {
+    private static Response response(RpcResponse<IndexedNodeServiceList> response, QueryOptions options) {
         return Response.json(
-                        answer.encodings(),
+                        response.encodings(),
                         Form.NODE_SERVICES,
-                        () -> JsonWriter.encode(withTags(answer.value().nodeServices()), NodeServiceListCodec.INSTANCE))
-                .with(QueryMetaHeaders.headers(answer.value().meta(), options));
+                        () -> JsonWriter.encode(
+                                withTags(response.value().nodeServices()), NodeServiceListCodec.INSTANCE))
+                .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 
     private static NodeServiceList withTags(NodeServiceList list) {

@@ -12,8 +12,8 @@ import dev.praetor.model.catalog.IndexedNodes;
 import dev.praetor.model.catalog.NodeCodec;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.RpcResponse;
 
 /** {@code GET /v1/catalog/nodes}: all nodes; row 71. Ignores a namespace and rejects a partition. */
 final class CatalogNodes implements Handler {
@@ -31,20 +31,20 @@ final class CatalogNodes implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refusePartition(request);
+        common.rejectPartition(request);
         QueryOptions options = common.options(request);
         DCSpecificRequest call = new DCSpecificRequest(
                 common.datacenter(request), CommonParameters.nodeMeta(request), common.source(request), "", options);
         return QueryMetaHeaders.onFailure(api.router()
-                .call(Methods.CATALOG_LIST_NODES, call, common.caller(request))
-                .map(answer -> answer(answer, options)));
+                .call(CatalogMethods.LIST_NODES, call, common.caller(request))
+                .map(response -> response(response, options)));
     }
 
-    private static Response answer(RpcResponse<IndexedNodes> answer, QueryOptions options) {
+    private static Response response(RpcResponse<IndexedNodes> response, QueryOptions options) {
         return Response.json(
-                        answer.encodings(),
+                        response.encodings(),
                         Form.NODES,
-                        () -> JsonLists.encode(answer.value().nodes(), NodeCodec.INSTANCE))
-                .with(QueryMetaHeaders.headers(answer.value().meta(), options));
+                        () -> JsonLists.encode(response.value().nodes(), NodeCodec.INSTANCE))
+                .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 }

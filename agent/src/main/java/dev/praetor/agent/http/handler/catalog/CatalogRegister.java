@@ -9,11 +9,11 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Responses;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.request.RegisterRequest;
-import dev.praetor.model.request.RegisterRequestBuilder;
-import dev.praetor.model.request.RegisterRequestCodec;
+import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
+import dev.praetor.model.catalog.RegisterRequestCodec;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.CatalogMethods;
 
 /** {@code PUT /v1/catalog/register}: writes a node, a service and checks; row 68. */
 final class CatalogRegister implements Handler {
@@ -27,15 +27,15 @@ final class CatalogRegister implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         RegisterRequest body = read(request);
         RegisterRequest call = RegisterRequestBuilder.from(body)
                 .datacenter(body.datacenter().isEmpty() ? api.datacenter() : body.datacenter())
                 .writeRequest(new WriteRequest(common.token(request)))
                 .build();
         return api.router()
-                .call(Methods.CATALOG_REGISTER, call, common.caller(request))
-                .map(answer -> Responses.TRUE);
+                .call(CatalogMethods.REGISTER, call, common.caller(request))
+                .map(response -> Responses.TRUE);
     }
 
     private static RegisterRequest read(Request request) {

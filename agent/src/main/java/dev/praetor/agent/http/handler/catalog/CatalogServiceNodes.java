@@ -17,9 +17,9 @@ import dev.praetor.model.catalog.ServiceNodeCodec;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 import java.util.Map;
 
@@ -41,7 +41,7 @@ final class CatalogServiceNodes implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         String service = request.requiredArgument("Missing service name");
         List<String> tags = request.parameters().all("tag");
@@ -59,21 +59,21 @@ final class CatalogServiceNodes implements Handler {
                 .options(options)
                 .build();
         CacheRequest<ServiceSpecificRequest, IndexedServiceNodes> question = CacheRequest.refreshed(
-                Methods.CATALOG_SERVICE_NODES,
+                CatalogMethods.SERVICE_NODES,
                 with -> ServiceSpecificRequestBuilder.from(call).options(with).build(),
                 nodes -> nodes.meta().index(),
                 service);
-        return QueryMetaHeaders.onFailure(CachedReads.answer(
-                api, question, options, common.caller(request), answer -> answer(answer, peer, options)));
+        return QueryMetaHeaders.onFailure(CachedReads.response(
+                api, question, options, common.caller(request), response -> response(response, peer, options)));
     }
 
-    private static Response answer(RpcResponse<IndexedServiceNodes> answer, String peer, QueryOptions options) {
-        List<ServiceNode> nodes = PeerRows.filter(answer.value().serviceNodes(), peer, ServiceNode::peerName);
+    private static Response response(RpcResponse<IndexedServiceNodes> response, String peer, QueryOptions options) {
+        List<ServiceNode> nodes = PeerRows.filter(response.value().serviceNodes(), peer, ServiceNode::peerName);
         return Response.json(
-                        peer.isEmpty() ? answer.encodings() : Encodings.NONE,
+                        peer.isEmpty() ? response.encodings() : Encodings.NONE,
                         Form.SERVICE_NODES,
                         () -> JsonLists.encode(nodes, ServiceNodeCodec.INSTANCE, CatalogServiceNodes::shown))
-                .with(QueryMetaHeaders.headers(answer.value().meta(), options));
+                .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 
     /** Replaces null tags and metadata with empty ones. */

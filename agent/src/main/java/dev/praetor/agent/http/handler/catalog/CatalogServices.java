@@ -14,8 +14,8 @@ import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -36,25 +36,25 @@ final class CatalogServices implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         DCSpecificRequest call = new DCSpecificRequest(
                 common.datacenter(request), CommonParameters.nodeMeta(request), common.source(request), "", options);
         CacheRequest<DCSpecificRequest, IndexedServices> question = CacheRequest.refreshed(
-                Methods.CATALOG_LIST_SERVICES,
+                CatalogMethods.LIST_SERVICES,
                 with -> new DCSpecificRequest(call.datacenter(), call.nodeMetaFilters(), call.source(), "", with),
                 services -> services.meta().index(),
                 "");
-        return QueryMetaHeaders.onFailure(
-                CachedReads.answer(api, question, options, common.caller(request), answer -> answer(answer, options)));
+        return QueryMetaHeaders.onFailure(CachedReads.response(
+                api, question, options, common.caller(request), response -> response(response, options)));
     }
 
-    private static Response answer(RpcResponse<IndexedServices> answer, QueryOptions options) {
+    private static Response response(RpcResponse<IndexedServices> response, QueryOptions options) {
         return Response.json(
-                        answer.encodings(),
+                        response.encodings(),
                         Form.SERVICES,
-                        () -> encode(answer.value().services()))
-                .with(QueryMetaHeaders.headers(answer.value().meta(), options));
+                        () -> encode(response.value().services()))
+                .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 
     private static byte[] encode(@Nullable Map<String, List<String>> services) {

@@ -15,7 +15,7 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.JsonException;
-import dev.praetor.server.route.ConfigMethods;
+import dev.praetor.protocol.ConfigMethods;
 import java.util.Objects;
 
 /** {@code DELETE /v1/config/<kind>/<name>}; row 139. */
@@ -33,7 +33,7 @@ final class EntryDelete implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         EntryPath path = EntryPath.of(request);
         if (path.name() == null) {
             throw new HttpError(404, "Must provide both a kind and name to delete");
@@ -53,6 +53,6 @@ final class EntryDelete implements Handler {
                 new WriteRequest(common.token(request)));
         return api.router()
                 .call(ConfigMethods.DELETE, call, common.caller(request))
-                .map(answer -> compares ? Responses.of(answer.value().deleted()) : Response.json(EMPTY_OBJECT));
+                .map(response -> compares ? Responses.of(response.value().deleted()) : Response.json(EMPTY_OBJECT));
     }
 }

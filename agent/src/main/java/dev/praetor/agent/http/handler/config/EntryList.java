@@ -12,8 +12,8 @@ import dev.praetor.model.config.AnyEntryCodec;
 import dev.praetor.model.config.ConfigEntryQuery;
 import dev.praetor.model.config.IndexedConfigEntries;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.ConfigMethods;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.ConfigMethods;
+import dev.praetor.protocol.RpcResponse;
 
 /** {@code GET /v1/config/<kind>}: the entries of a kind, by name; row 137. */
 final class EntryList implements Handler {
@@ -32,19 +32,19 @@ final class EntryList implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         ConfigEntryQuery call =
                 new ConfigEntryQuery(EntryPath.of(request).kind(), "", common.datacenter(request), options);
         return api.router()
                 .call(ConfigMethods.LIST, call, common.caller(request))
-                .map(EntryList::answer);
+                .map(EntryList::response);
     }
 
-    private static Response answer(RpcResponse<IndexedConfigEntries> answer) {
-        IndexedConfigEntries found = answer.value();
+    private static Response response(RpcResponse<IndexedConfigEntries> response) {
+        IndexedConfigEntries found = response.value();
         return Response.json(
-                        answer.encodings(),
+                        response.encodings(),
                         Form.ENTRIES,
                         () -> JsonLists.encode(found.entries(), AnyEntryCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(found.meta()));

@@ -14,8 +14,8 @@ import dev.praetor.model.config.ConfigEntryResponse;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.ConfigMethods;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.ConfigMethods;
+import dev.praetor.protocol.RpcResponse;
 import java.util.Objects;
 
 /** {@code GET /v1/config/<kind>/<name>}: one entry; row 138. */
@@ -35,17 +35,17 @@ final class EntryRead implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         EntryPath path = EntryPath.of(request);
         ConfigEntryQuery call = new ConfigEntryQuery(
                 path.kind(), Objects.requireNonNullElse(path.name(), ""), common.datacenter(request), options);
         return api.router()
                 .call(ConfigMethods.GET, call, common.caller(request))
-                .map(answer -> answer(answer, call));
+                .map(response -> response(response, call));
     }
 
-    private static Response answer(RpcResponse<ConfigEntryResponse> answer, ConfigEntryQuery call) {
+    private static Response response(RpcResponse<ConfigEntryResponse> answer, ConfigEntryQuery call) {
         ConfigEntryResponse found = answer.value();
         ConfigEntry entry = found.entry();
         Response response = entry == null

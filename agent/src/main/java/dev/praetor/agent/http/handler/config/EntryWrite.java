@@ -17,7 +17,7 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonException;
-import dev.praetor.server.route.ConfigMethods;
+import dev.praetor.protocol.ConfigMethods;
 import java.util.Objects;
 
 /** {@code PUT /v1/config}: writes an entry; row 136. */
@@ -35,7 +35,7 @@ final class EntryWrite implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         ConfigEntry entry = entry(request);
         byte[] cas = Objects.requireNonNullElse(request.parameters().firstBytes("cas"), new byte[0]);
         boolean compares = cas.length > 0;
@@ -46,7 +46,7 @@ final class EntryWrite implements Handler {
                 new WriteRequest(common.token(request)));
         return api.router()
                 .call(ConfigMethods.APPLY, call, common.caller(request))
-                .map(answer -> Responses.of(answer.value()));
+                .map(response -> Responses.of(response.value()));
     }
 
     private static ConfigEntry entry(Request request) {

@@ -8,8 +8,8 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.coordinate.DatacenterMapCodec;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.Nothing;
+import dev.praetor.protocol.CoordinateMethods;
+import dev.praetor.protocol.Nothing;
 
 /**
  * {@code GET /v1/coordinate/datacenters}: the coordinates of the servers in all datacenters; row 103. Ignores all
@@ -27,7 +27,7 @@ final class CoordinateDatacenters implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         return api.router()
-                .call(Methods.COORDINATE_LIST_DATACENTERS, Nothing.INSTANCE, common.caller(request))
-                .map(answer -> Response.json(JsonLists.encode(answer.value(), DatacenterMapCodec.INSTANCE)));
+                .call(CoordinateMethods.LIST_DATACENTERS, Nothing.INSTANCE, common.caller(request))
+                .map(response -> Response.json(JsonLists.encode(response.value(), DatacenterMapCodec.INSTANCE)));
     }
 }

@@ -13,7 +13,7 @@ public final class CoordinateEndpoints {
     public static void register(Routes routes, Api api) {
         routes.route("/v1/coordinate/datacenters", List.of("GET"), new CoordinateDatacenters(api));
         routes.route("/v1/coordinate/nodes", List.of("GET"), new CoordinateNodes(api));
-        routes.route("/v1/coordinate/node/", List.of("GET"), new CoordinateOfNode(api));
+        routes.route("/v1/coordinate/node/", List.of("GET"), new CoordinateNode(api));
         routes.route("/v1/coordinate/update", List.of("PUT"), new CoordinateUpdate(api));
     }
 

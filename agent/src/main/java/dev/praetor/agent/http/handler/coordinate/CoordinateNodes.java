@@ -13,8 +13,8 @@ import dev.praetor.model.catalog.CoordinateCodec;
 import dev.praetor.model.coordinate.IndexedCoordinates;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.CoordinateMethods;
+import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,22 +33,22 @@ final class CoordinateNodes implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refusePartition(request);
+        common.rejectPartition(request);
         QueryOptions options = common.options(request);
         String segment = request.parameters().text("segment");
         DCSpecificRequest call =
                 new DCSpecificRequest(common.datacenter(request), null, common.source(request), "", options);
         return QueryMetaHeaders.onFailure(api.router()
-                .call(Methods.COORDINATE_LIST_NODES, call, common.caller(request))
-                .map(answer -> answer(answer, segment)));
+                .call(CoordinateMethods.LIST_NODES, call, common.caller(request))
+                .map(response -> response(response, segment)));
     }
 
-    private static Response answer(RpcResponse<IndexedCoordinates> answer, String segment) {
+    private static Response response(RpcResponse<IndexedCoordinates> response, String segment) {
         return Response.json(
-                        answer.encodings(),
+                        response.encodings(),
                         new Form(segment),
-                        () -> JsonLists.encode(in(segment, answer.value().coordinates()), CoordinateCodec.INSTANCE))
-                .with(QueryMetaHeaders.headers(answer.value().meta()));
+                        () -> JsonLists.encode(in(segment, response.value().coordinates()), CoordinateCodec.INSTANCE))
+                .with(QueryMetaHeaders.headers(response.value().meta()));
     }
 
     /** Returns the coordinates in a segment, or all of them if the segment is empty. */

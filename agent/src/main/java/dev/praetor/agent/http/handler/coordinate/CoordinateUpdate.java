@@ -10,7 +10,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.coordinate.CoordinateUpdateRequest;
 import dev.praetor.model.coordinate.CoordinateUpdateRequestCodec;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.CoordinateMethods;
 
 /**
  * {@code PUT /v1/coordinate/update}: updates a node's coordinate; row 106. The update becomes visible after a delay.
@@ -28,7 +28,7 @@ final class CoordinateUpdate implements Handler {
     public Reply<Response> handle(Request request) {
         CoordinateUpdateRequest body =
                 JsonBody.strict(request, CoordinateUpdateRequestCodec.INSTANCE, JsonBody.DECODE_FAILED);
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         CoordinateUpdateRequest call = new CoordinateUpdateRequest(
                 datacenter(request, body),
                 body.node(),
@@ -36,8 +36,8 @@ final class CoordinateUpdate implements Handler {
                 body.coord(),
                 new WriteRequest(common.token(request)));
         return api.router()
-                .call(Methods.COORDINATE_UPDATE, call, common.caller(request))
-                .map(answer -> Response.empty());
+                .call(CoordinateMethods.UPDATE, call, common.caller(request))
+                .map(response -> Response.empty());
     }
 
     /** The query parameter takes precedence over the body. */

@@ -17,7 +17,7 @@ import dev.praetor.model.event.UserEventCodec;
 import dev.praetor.model.event.UserEventEncoding;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.InternalMethods;
 import java.util.UUID;
 
 /** {@code PUT /v1/event/fire/<name>}: broadcasts an event to all agents in a datacenter; row 94. */
@@ -39,8 +39,8 @@ final class EventFire implements Handler {
                 Bytes.wrap(UserEventEncoding.encode(event)),
                 new QueryOptionsBuilder().token(common.token(request)).build());
         return api.router()
-                .call(Methods.INTERNAL_EVENT_FIRE, call, common.caller(request))
-                .map(answer -> Response.json(JsonWriter.encode(event, UserEventCodec.INSTANCE)));
+                .call(InternalMethods.EVENT_FIRE, call, common.caller(request))
+                .map(response -> Response.json(JsonWriter.encode(event, UserEventCodec.INSTANCE)));
     }
 
     private static UserEvent event(Request request) {

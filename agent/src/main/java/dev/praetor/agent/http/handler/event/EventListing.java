@@ -38,21 +38,22 @@ final class EventListing implements LocalHandler {
         QueryOptions options = CommonParameters.blocking(request);
         String name = request.parameters().text("name");
         if (options.minQueryIndex() == 0) {
-            return rights -> Reply.of(answer(name, rights));
+            return permissions -> Reply.of(response(name, permissions));
         }
-        return rights -> events.await(name, visible(rights), options.minQueryIndex(), times.of(options.maxQueryTime()))
-                .then(found -> guard.rights(request))
-                .map(now -> answer(name, now));
+        return permissions -> events.await(
+                        name, visible(permissions), options.minQueryIndex(), times.of(options.maxQueryTime()))
+                .then(found -> guard.permissions(request))
+                .map(now -> response(name, now));
     }
 
-    private static Predicate<String> visible(Permissions rights) {
-        return name -> rights.allows(Resource.EVENT, Access.READ, name);
+    private static Predicate<String> visible(Permissions permissions) {
+        return name -> permissions.allows(Resource.EVENT, Access.READ, name);
     }
 
-    private Response answer(String name, Permissions rights) {
-        UserEvents.Found found = events.find(name, visible(rights));
-        Response answer = Response.json(JsonLists.encode(found.events(), UserEventCodec.INSTANCE))
+    private Response response(String name, Permissions permissions) {
+        UserEvents.Found found = events.find(name, visible(permissions));
+        Response response = Response.json(JsonLists.encode(found.events(), UserEventCodec.INSTANCE))
                 .with("X-Consul-Index", Long.toUnsignedString(found.index()));
-        return QueryMetaHeaders.filtered(answer, rights, found.hidden());
+        return QueryMetaHeaders.filtered(response, permissions, found.hidden());
     }
 }

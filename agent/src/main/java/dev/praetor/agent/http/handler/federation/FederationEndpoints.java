@@ -18,7 +18,7 @@ import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.FederationMethods;
+import dev.praetor.protocol.FederationMethods;
 import java.util.List;
 
 /** {@code /v1/internal/federation-state}; rows 148 to 150. */
@@ -48,7 +48,7 @@ public final class FederationEndpoints {
                 new FederationStateQuery(name, common.datacenter(request), common.options(request));
         return QueryMetaHeaders.onFailure(api.router()
                 .call(FederationMethods.GET, query, common.caller(request))
-                .map(answer -> one(request, answer.value())));
+                .map(response -> one(request, response.value())));
     }
 
     private static Response one(Request request, FederationStateResponse found) {
@@ -58,23 +58,24 @@ public final class FederationEndpoints {
                         .with(QueryMetaHeaders.headers(found.meta()));
     }
 
-    private DCSpecificRequest question(Request request) {
+    private DCSpecificRequest request(Request request) {
         return new DCSpecificRequest(
                 common.datacenter(request), null, QuerySourceCodec.ZERO, "", common.options(request));
     }
 
     private Reply<Response> all(Request request) {
         return QueryMetaHeaders.onFailure(api.router()
-                .call(FederationMethods.LIST, question(request), common.caller(request))
-                .map(answer -> Response.json(JsonLists.encode(answer.value().states(), FederationStateCodec.INSTANCE))
-                        .with(QueryMetaHeaders.headers(answer.value().meta()))));
+                .call(FederationMethods.LIST, request(request), common.caller(request))
+                .map(response -> Response.json(
+                                JsonLists.encode(response.value().states(), FederationStateCodec.INSTANCE))
+                        .with(QueryMetaHeaders.headers(response.value().meta()))));
     }
 
     private Reply<Response> gateways(Request request) {
         return QueryMetaHeaders.onFailure(api.router()
-                .call(FederationMethods.LIST_MESH_GATEWAYS, question(request), common.caller(request))
-                .map(answer -> Response.json(encoded(answer.value()))
-                        .with(QueryMetaHeaders.headers(answer.value().meta()))));
+                .call(FederationMethods.LIST_MESH_GATEWAYS, request(request), common.caller(request))
+                .map(response -> Response.json(encoded(response.value()))
+                        .with(QueryMetaHeaders.headers(response.value().meta()))));
     }
 
     private static byte[] encoded(DatacenterIndexedCheckServiceNodes found) {

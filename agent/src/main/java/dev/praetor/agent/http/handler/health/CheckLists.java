@@ -6,7 +6,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.model.catalog.HealthCheckCodec;
 import dev.praetor.model.catalog.IndexedHealthChecks;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.RpcResponse;
 
 /** Builds responses that list health checks. */
 final class CheckLists {
@@ -17,12 +17,12 @@ final class CheckLists {
 
     private CheckLists() {}
 
-    static Response answer(RpcResponse<IndexedHealthChecks> answer, QueryOptions options) {
+    static Response response(RpcResponse<IndexedHealthChecks> response, QueryOptions options) {
         return Response.json(
-                        answer.encodings(),
+                        response.encodings(),
                         Form.CHECKS,
                         () -> JsonLists.encode(
-                                answer.value().healthChecks(), HealthCheckCodec.INSTANCE, JsonLists::withTags))
-                .with(QueryMetaHeaders.headers(answer.value().meta(), options));
+                                response.value().healthChecks(), HealthCheckCodec.INSTANCE, JsonLists::withTags))
+                .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 }

@@ -10,7 +10,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.HealthMethods;
 
 /** {@code GET /v1/health/checks/<service>}: the checks of a service; row 79. */
 final class HealthChecks implements Handler {
@@ -24,7 +24,7 @@ final class HealthChecks implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         String service = request.requiredArgument("Missing service name");
         ServiceSpecificRequest call = new ServiceSpecificRequestBuilder()
@@ -35,7 +35,7 @@ final class HealthChecks implements Handler {
                 .options(options)
                 .build();
         return QueryMetaHeaders.onFailure(api.router()
-                .call(Methods.HEALTH_SERVICE_CHECKS, call, common.caller(request))
-                .map(answer -> CheckLists.answer(answer, options)));
+                .call(HealthMethods.SERVICE_CHECKS, call, common.caller(request))
+                .map(response -> CheckLists.response(response, options)));
     }
 }

@@ -3,7 +3,7 @@ package dev.praetor.agent.http.handler.health;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.NodeRead;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.HealthMethods;
 
 /** {@code GET /v1/health/node/<node>}: the checks of a node and its services; row 78. */
 final class HealthNode {
@@ -11,6 +11,6 @@ final class HealthNode {
     private HealthNode() {}
 
     static Handler handler(Api api) {
-        return new NodeRead<>(api, Methods.HEALTH_NODE_CHECKS, CheckLists::answer);
+        return new NodeRead<>(api, HealthMethods.NODE_CHECKS, CheckLists::response);
     }
 }

@@ -26,9 +26,9 @@ import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 import java.util.Set;
 
@@ -67,11 +67,11 @@ final class HealthService implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         String service = request.requiredArgument("Missing service name");
         Parameters parameters = request.parameters();
-        refuseSamenessGroup(parameters);
+        rejectSamenessGroup(parameters);
         boolean passing = passing(parameters);
         List<String> tags = kind == Kind.SERVICE ? parameters.all("tag") : List.of();
         String peer = request.parameters().text("peer");
@@ -94,12 +94,12 @@ final class HealthService implements Handler {
             checkFilter(options);
         }
         CacheRequest<ServiceSpecificRequest, IndexedCheckServiceNodes> question = CacheRequest.refreshed(
-                Methods.HEALTH_SERVICE_NODES,
+                HealthMethods.SERVICE_NODES,
                 with -> ServiceSpecificRequestBuilder.from(call).options(with).build(),
                 nodes -> nodes.meta().index(),
                 new CacheVariant(kind, service, streaming));
-        return CachedReads.answer(
-                api, question, options, common.caller(request), answer -> answer(answer, peer, options));
+        return CachedReads.response(
+                api, question, options, common.caller(request), response -> response(response, peer, options));
     }
 
     /** Whether Consul would use its streaming backend and report that in the headers (semantics.md 1.12). */
@@ -116,7 +116,7 @@ final class HealthService implements Handler {
         }
     }
 
-    private static void refuseSamenessGroup(Parameters parameters) {
+    private static void rejectSamenessGroup(Parameters parameters) {
         boolean group = !parameters.text("sg").isEmpty()
                 || !parameters.text("sameness-group").isEmpty();
         if (group && !parameters.text("peer").isEmpty()) {
@@ -138,14 +138,15 @@ final class HealthService implements Handler {
         throw new HttpError(400, "Invalid value for ?passing");
     }
 
-    private static Response answer(RpcResponse<IndexedCheckServiceNodes> answer, String peer, QueryOptions options) {
+    private static Response response(
+            RpcResponse<IndexedCheckServiceNodes> response, String peer, QueryOptions options) {
         List<CheckServiceNode> nodes = PeerRows.filter(
-                answer.value().nodes(),
+                response.value().nodes(),
                 peer,
                 instance -> instance.node() == null ? "" : instance.node().peerName());
-        QueryMeta meta = answer.value().meta();
+        QueryMeta meta = response.value().meta();
         return Response.json(
-                        peer.isEmpty() ? answer.encodings() : Encodings.NONE,
+                        peer.isEmpty() ? response.encodings() : Encodings.NONE,
                         Form.INSTANCES,
                         () -> JsonLists.encode(nodes, CheckServiceNodeCodec.INSTANCE, HealthService::shown))
                 .with(

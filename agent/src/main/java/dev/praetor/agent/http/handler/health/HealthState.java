@@ -9,7 +9,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.ChecksInStateRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.HealthMethods;
 
 /** {@code GET /v1/health/state/<state>}: the checks in a state, or any; row 80. */
 final class HealthState implements Handler {
@@ -23,7 +23,7 @@ final class HealthState implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         String state = request.requiredArgument("Missing check state");
         ChecksInStateRequest call = new ChecksInStateRequest(
@@ -34,7 +34,7 @@ final class HealthState implements Handler {
                 "",
                 options);
         return QueryMetaHeaders.onFailure(api.router()
-                .call(Methods.HEALTH_CHECKS_IN_STATE, call, common.caller(request))
-                .map(answer -> CheckLists.answer(answer, options)));
+                .call(HealthMethods.CHECKS_IN_STATE, call, common.caller(request))
+                .map(response -> CheckLists.response(response, options)));
     }
 }

@@ -12,7 +12,7 @@ import dev.praetor.model.intention.IntentionQueryCheckResponseCodec;
 import dev.praetor.model.intention.IntentionQueryRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.IntentionMethods;
+import dev.praetor.protocol.IntentionMethods;
 import java.util.List;
 
 /** {@code GET /v1/connect/intentions/check?source=&destination=}: whether a service may connect to another; row 129. */
@@ -29,7 +29,7 @@ final class CheckRead implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         QueryOptions options = common.options(request);
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         List<String> types = request.parameters().all("source-type");
         String type = types.isEmpty() ? Intention.CONSUL : types.getFirst();
         SourceAndDestination ends = SourceAndDestination.of(request);
@@ -43,7 +43,7 @@ final class CheckRead implements Handler {
                 new IntentionQueryRequest(common.datacenter(request), "", null, check, null, options);
         return api.router()
                 .call(IntentionMethods.CHECK, call, common.caller(request))
-                .map(answer ->
-                        Response.json(JsonWriter.encode(answer.value(), IntentionQueryCheckResponseCodec.INSTANCE)));
+                .map(response ->
+                        Response.json(JsonWriter.encode(response.value(), IntentionQueryCheckResponseCodec.INSTANCE)));
     }
 }

@@ -23,7 +23,7 @@ final class ExactDelete implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         SourceAndDestination ends = SourceAndDestination.named(request);
         IntentionBuilder names = new IntentionBuilder()
                 .sourceName(ends.source(false).name())

@@ -24,7 +24,7 @@ final class ExactRead implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         SourceAndDestination ends = SourceAndDestination.of(request);
         NamedService source = ends.source(true);

@@ -28,7 +28,7 @@ final class ExactWrite implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         SourceAndDestination ends = SourceAndDestination.named(request);
         String source = ends.source(false).name();
         String destination = ends.target().name();

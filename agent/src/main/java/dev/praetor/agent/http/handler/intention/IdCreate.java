@@ -24,7 +24,7 @@ final class IdCreate implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         IntentionBody body = body(request);
         body.requireNoPartition();
         requireNoNamespace("SourceNS", body.sourceNamespace());

@@ -24,7 +24,7 @@ final class IdUpdate implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         IntentionBody body = JsonBody.strict(request, IntentionBodyCodec.INSTANCE, JsonBody.DECODE_FAILED);
         body.requireNoPartition();
         Intention intention = IntentionBuilder.from(body.toIntention())

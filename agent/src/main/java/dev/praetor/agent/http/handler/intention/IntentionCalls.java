@@ -13,8 +13,8 @@ import dev.praetor.model.intention.IntentionQueryRequest;
 import dev.praetor.model.intention.IntentionRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.IntentionMethods;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.IntentionMethods;
+import dev.praetor.protocol.RpcException;
 import java.util.List;
 
 /** Helpers shared by the intention endpoints. */
@@ -29,7 +29,7 @@ final class IntentionCalls {
                 common.datacenter(request), operation, intention, new WriteRequest(common.token(request)));
         return api.router()
                 .call(IntentionMethods.APPLY, call, common.caller(request))
-                .map(answer -> answer.value());
+                .map(response -> response.value());
     }
 
     /**
@@ -39,7 +39,7 @@ final class IntentionCalls {
     static Reply<Response> read(Api api, CommonParameters common, Request request, IntentionQueryRequest question) {
         return api.router()
                 .call(IntentionMethods.GET, question, common.caller(request))
-                .map(answer -> one(answer.value()))
+                .map(response -> one(response.value()))
                 .otherwise(failure -> Reply.failed(withStatus(failure)));
     }
 

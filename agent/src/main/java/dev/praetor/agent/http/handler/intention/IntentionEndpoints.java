@@ -14,7 +14,7 @@ public final class IntentionEndpoints {
     private IntentionEndpoints() {}
 
     public static void register(Routes routes, Api api) {
-        routes.route(PATH, List.of("GET", "POST"), byMethod(new AllRead(api), Map.of("POST", new IdCreate(api))));
+        routes.route(PATH, List.of("GET", "POST"), byMethod(new ListRead(api), Map.of("POST", new IdCreate(api))));
         routes.route(PATH + "/match", List.of("GET"), new MatchRead(api));
         routes.route(PATH + "/check", List.of("GET"), new CheckRead(api));
         routes.route(

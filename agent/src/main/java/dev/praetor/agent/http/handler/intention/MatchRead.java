@@ -20,8 +20,8 @@ import dev.praetor.model.intention.MatchLimits;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.IntentionMethods;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.IntentionMethods;
+import dev.praetor.protocol.RpcResponse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ final class MatchRead implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         QueryOptions options = common.options(request);
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         String type = type(request.parameters().all("by"));
         List<String> names = request.parameters().all("name");
         if (names.isEmpty()) {
@@ -62,8 +62,8 @@ final class MatchRead implements Handler {
                 with -> new IntentionQueryRequest(datacenter, "", match, null, null, with),
                 matches -> matches.meta().index(),
                 "");
-        return QueryMetaHeaders.onFailure(CachedReads.answer(
-                api, question, options, common.caller(request), answer -> answer(answer, names, options)));
+        return QueryMetaHeaders.onFailure(CachedReads.response(
+                api, question, options, common.caller(request), response -> response(response, names, options)));
     }
 
     private static String type(List<String> by) {
@@ -82,14 +82,14 @@ final class MatchRead implements Handler {
         return new IntentionMatchEntry(service.partition(), service.namespace(), service.name());
     }
 
-    private static Response answer(
-            RpcResponse<IndexedIntentionMatches> answer, List<String> names, QueryOptions options) {
-        List<@Nullable List<Intention>> matches = answer.value().matches();
+    private static Response response(
+            RpcResponse<IndexedIntentionMatches> response, List<String> names, QueryOptions options) {
+        List<@Nullable List<Intention>> matches = response.value().matches();
         if (matches == null || matches.size() != names.size()) {
             throw new HttpError(500, "internal error: match response count didn't match input count");
         }
-        return Response.json(answer.encodings(), new Form(names), () -> encode(names, matches))
-                .with(QueryMetaHeaders.headers(answer.value().meta(), options));
+        return Response.json(response.encodings(), new Form(names), () -> encode(names, matches))
+                .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 
     private static byte[] encode(List<String> names, List<@Nullable List<Intention>> matches) {

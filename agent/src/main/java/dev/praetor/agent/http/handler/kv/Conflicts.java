@@ -8,7 +8,7 @@ final class Conflicts {
     private Conflicts() {}
 
     /** Rejects a request with more than one of the given parameters. The error quotes the whole query. */
-    static void refuse(Parameters parameters, String... exclusive) {
+    static void reject(Parameters parameters, String... exclusive) {
         int found = 0;
         for (String name : exclusive) {
             found += parameters.has(name) ? 1 : 0;

@@ -12,10 +12,10 @@ import dev.praetor.agent.http.Unsigned64;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.kv.DirEntry;
-import dev.praetor.model.request.KVSRequest;
+import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.KvMethods;
 
 /** {@code DELETE /v1/kv/<key>}: deletes a key, or a prefix with {@code recurse}; http-api.md row 86. */
 final class KvDelete implements Handler {
@@ -30,9 +30,9 @@ final class KvDelete implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         common.options(request);
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         Parameters parameters = request.parameters();
-        Conflicts.refuse(parameters, "recurse", "cas");
+        Conflicts.reject(parameters, "recurse", "cas");
         Bytes key = request.argument();
         boolean recurse = parameters.has("recurse");
         if (!recurse && key.isEmpty()) {
@@ -45,7 +45,7 @@ final class KvDelete implements Handler {
         KVSRequest call =
                 new KVSRequest(common.datacenter(request), operation, entry, new WriteRequest(common.token(request)));
         return api.router()
-                .call(Methods.KVS_APPLY, call, common.caller(request))
-                .map(answer -> Responses.of(cas == null || answer.value()));
+                .call(KvMethods.APPLY, call, common.caller(request))
+                .map(response -> Responses.of(cas == null || response.value()));
     }
 }

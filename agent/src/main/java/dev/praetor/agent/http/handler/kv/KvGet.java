@@ -22,9 +22,9 @@ import dev.praetor.model.request.KeyRequest;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Codecs;
-import dev.praetor.server.route.Encodings;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 
 /** {@code GET /v1/kv/<key>}: one key, a prefix ({@code recurse}) or key names ({@code keys}); http-api.md row 84. */
@@ -53,30 +53,30 @@ final class KvGet implements Handler {
         Parameters parameters = request.parameters();
         Bytes key = request.argument();
         if (parameters.has("keys")) {
-            common.refuseEnterprise(request);
+            common.rejectEnterprise(request);
             return keys(request, key, options);
         }
         boolean recurse = parameters.has("recurse");
         if (!recurse && key.isEmpty()) {
             throw new HttpError(400, "Missing key name");
         }
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         KeyRequest call = new KeyRequest(common.datacenter(request), key, options);
         if (recurse) {
             return api.router()
-                    .call(Methods.KVS_LIST, call, common.caller(request))
+                    .call(KvMethods.LIST, call, common.caller(request))
                     .map(KvGet::entries);
         }
         boolean raw = parameters.has("raw");
-        return api.router().call(Methods.KVS_GET, call, common.caller(request)).map(raw ? KvGet::raw : KvGet::entries);
+        return api.router().call(KvMethods.GET, call, common.caller(request)).map(raw ? KvGet::raw : KvGet::entries);
     }
 
     private Reply<Response> keys(Request request, Bytes prefix, QueryOptions options) {
         KeyListRequest call =
                 new KeyListRequest(common.datacenter(request), prefix, separator(request.parameters()), options);
         return api.router()
-                .call(Methods.KVS_LIST_KEYS, call, common.caller(request))
-                .map(answer -> names(answer, prefix));
+                .call(KvMethods.LIST_KEYS, call, common.caller(request))
+                .map(response -> names(response, prefix));
     }
 
     private static Bytes separator(Parameters parameters) {
@@ -87,34 +87,35 @@ final class KvGet implements Handler {
         return separator == null ? Bytes.EMPTY : Bytes.wrap(separator);
     }
 
-    private static Response names(RpcResponse<IndexedKeyList> answer, Bytes prefix) {
-        List<Bytes> keys = answer.value().keys();
-        QueryMeta meta = answer.value().meta();
+    private static Response names(RpcResponse<IndexedKeyList> response, Bytes prefix) {
+        List<Bytes> keys = response.value().keys();
+        QueryMeta meta = response.value().meta();
         if (keys == null || keys.isEmpty()) {
             return prefix.isEmpty() ? Responses.NO_LIST.with(QueryMetaHeaders.headers(meta)) : miss(meta);
         }
-        return Response.json(answer.encodings(), Form.KEYS, () -> JsonLists.encode(keys, Codecs.RAW_STRING))
+        return Response.json(response.encodings(), Form.KEYS, () -> JsonLists.encode(keys, Codecs.RAW_STRING))
                 .with(QueryMetaHeaders.headers(meta));
     }
 
-    private static Response entries(RpcResponse<IndexedDirEntries> answer) {
-        List<DirEntry> entries = answer.value().entries();
-        QueryMeta meta = answer.value().meta();
+    private static Response entries(RpcResponse<IndexedDirEntries> response) {
+        List<DirEntry> entries = response.value().entries();
+        QueryMeta meta = response.value().meta();
         if (entries == null || entries.isEmpty()) {
             return miss(meta);
         }
-        if (entries.size() == 1 && answer.encodings().equals(Encodings.NONE)) {
+        if (entries.size() == 1 && response.encodings().equals(Encodings.NONE)) {
             // Encode now, so that the server knows the length and can compress a large value on a worker.
             return Response.json(JsonLists.encode(entries, DirEntryCodec.INSTANCE))
                     .with(QueryMetaHeaders.headers(meta));
         }
-        return Response.json(answer.encodings(), Form.ENTRIES, () -> JsonLists.encode(entries, DirEntryCodec.INSTANCE))
+        return Response.json(
+                        response.encodings(), Form.ENTRIES, () -> JsonLists.encode(entries, DirEntryCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(meta));
     }
 
-    private static Response raw(RpcResponse<IndexedDirEntries> answer) {
-        List<DirEntry> entries = answer.value().entries();
-        QueryMeta meta = answer.value().meta();
+    private static Response raw(RpcResponse<IndexedDirEntries> response) {
+        List<DirEntry> entries = response.value().entries();
+        QueryMeta meta = response.value().meta();
         if (entries == null || entries.isEmpty()) {
             return miss(meta);
         }

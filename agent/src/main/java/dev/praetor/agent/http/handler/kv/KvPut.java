@@ -12,10 +12,10 @@ import dev.praetor.agent.http.Unsigned64;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.kv.DirEntry;
-import dev.praetor.model.request.KVSRequest;
+import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.KvMethods;
 
 /** {@code PUT /v1/kv/<key>}: sets a key, or tries to with {@code cas}, {@code acquire} or {@code release}; http-api.md row 85. */
 final class KvPut implements Handler {
@@ -30,13 +30,13 @@ final class KvPut implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         common.options(request);
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         Bytes key = request.argument();
         if (key.isEmpty()) {
             throw new HttpError(400, "Missing key name");
         }
         Parameters parameters = request.parameters();
-        Conflicts.refuse(parameters, "cas", "acquire", "release");
+        Conflicts.reject(parameters, "cas", "acquire", "release");
         long flags = number(parameters, "flags");
         long modifyIndex = number(parameters, "cas");
         long limit = api.settings().kvMaxValueSize();
@@ -51,8 +51,8 @@ final class KvPut implements Handler {
                 new KVSRequest(common.datacenter(request), operation, entry, new WriteRequest(common.token(request)));
         boolean conditional = !operation.equals("set");
         return api.router()
-                .call(Methods.KVS_APPLY, call, common.caller(request))
-                .map(answer -> Responses.of(!conditional || answer.value()));
+                .call(KvMethods.APPLY, call, common.caller(request))
+                .map(response -> Responses.of(!conditional || response.value()));
     }
 
     private static String operation(Parameters parameters) {

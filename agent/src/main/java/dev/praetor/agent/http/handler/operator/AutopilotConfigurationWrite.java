@@ -15,7 +15,7 @@ import dev.praetor.model.operator.AutopilotConfigCodec;
 import dev.praetor.model.operator.AutopilotSetConfigRequest;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.OperatorMethods;
 
 /**
  * {@code PUT /v1/operator/autopilot/configuration}: replaces the autopilot configuration; row 120. Omitted fields take
@@ -42,8 +42,8 @@ final class AutopilotConfigurationWrite implements Handler {
                 cas != null,
                 new WriteRequest(common.token(request)));
         return api.router()
-                .call(Methods.OPERATOR_AUTOPILOT_SET_CONFIGURATION, call, common.caller(request))
-                .map(answer -> Responses.of(cas == null || answer.value()));
+                .call(OperatorMethods.AUTOPILOT_SET_CONFIGURATION, call, common.caller(request))
+                .map(response -> Responses.of(cas == null || response.value()));
     }
 
     private static long index(byte[] cas) {

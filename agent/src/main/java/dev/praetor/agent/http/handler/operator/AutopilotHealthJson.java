@@ -16,7 +16,7 @@ final class AutopilotHealthJson {
 
     private AutopilotHealthJson() {}
 
-    static Response answer(AutopilotHealthReply reply) {
+    static Response response(AutopilotHealthReply reply) {
         JsonWriter out = new JsonWriter();
         out.beginObject();
         out.key("Healthy");

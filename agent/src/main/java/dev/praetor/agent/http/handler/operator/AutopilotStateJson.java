@@ -16,7 +16,7 @@ final class AutopilotStateJson {
 
     private AutopilotStateJson() {}
 
-    static Response answer(AutopilotState state) {
+    static Response response(AutopilotState state) {
         JsonWriter out = new JsonWriter();
         out.beginObject();
         flag(out, "Healthy", state.healthy());

@@ -16,7 +16,7 @@ import dev.praetor.model.operator.KeyringResponse;
 import dev.praetor.model.operator.KeyringResponseCodec;
 import dev.praetor.model.operator.KeyringResponses;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.InternalMethods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +53,8 @@ final class Keyring implements Handler {
                 localOnly,
                 new QueryOptionsBuilder().token(token).build());
         return api.router()
-                .call(Methods.INTERNAL_KEYRING_OPERATION, call, common.caller(request))
-                .map(answer -> answer(request, answer.value()));
+                .call(InternalMethods.KEYRING_OPERATION, call, common.caller(request))
+                .map(response -> response(request, response.value()));
     }
 
     private static String operation(String method) {
@@ -101,7 +101,7 @@ final class Keyring implements Handler {
         }
     }
 
-    private static Response answer(Request request, KeyringResponses answer) {
+    private static Response response(Request request, KeyringResponses answer) {
         List<KeyringResponse> responses = answer.responses() == null ? List.of() : answer.responses();
         List<String> errors = new ArrayList<>();
         responses.forEach(response -> addErrors(response, errors));

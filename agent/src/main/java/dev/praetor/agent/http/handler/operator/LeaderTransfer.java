@@ -8,7 +8,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.operator.LeaderTransferRequest;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.OperatorMethods;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -26,12 +26,12 @@ final class LeaderTransfer implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refusePartition(request);
+        common.rejectPartition(request);
         LeaderTransferRequest call = new LeaderTransferRequest(
                 api.datacenter(), request.parameters().text("id"), new WriteRequest(common.token(request)));
         return api.router()
-                .call(Methods.OPERATOR_TRANSFER_LEADER, call, common.caller(request))
-                .map(answer ->
-                        Response.json(("{\"Success\":" + answer.value() + "}").getBytes(StandardCharsets.US_ASCII)));
+                .call(OperatorMethods.TRANSFER_LEADER, call, common.caller(request))
+                .map(response ->
+                        Response.json(("{\"Success\":" + response.value() + "}").getBytes(StandardCharsets.US_ASCII)));
     }
 }

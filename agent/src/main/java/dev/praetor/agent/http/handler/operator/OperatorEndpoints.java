@@ -8,7 +8,7 @@ import dev.praetor.agent.http.Routes;
 import dev.praetor.model.operator.AutopilotConfigCodec;
 import dev.praetor.model.operator.RaftConfigurationResponseCodec;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.OperatorMethods;
 import java.util.List;
 
 /** {@code /v1/operator}; rows 111 to 122. */
@@ -18,11 +18,11 @@ public final class OperatorEndpoints {
     public static void register(Routes routes, Api api) {
         Handler members = new DatacenterRead<>(
                 api,
-                Methods.OPERATOR_RAFT_GET_CONFIGURATION,
+                OperatorMethods.RAFT_GET_CONFIGURATION,
                 found -> Response.json(JsonWriter.encode(found, RaftConfigurationResponseCodec.INSTANCE)));
         Handler read = new DatacenterRead<>(
                 api,
-                Methods.OPERATOR_AUTOPILOT_GET_CONFIGURATION,
+                OperatorMethods.AUTOPILOT_GET_CONFIGURATION,
                 found -> Response.json(JsonWriter.encode(found, AutopilotConfigCodec.INSTANCE)));
         Handler write = new AutopilotConfigurationWrite(api);
         routes.route("/v1/operator/raft/configuration", List.of("GET"), members)
@@ -37,10 +37,10 @@ public final class OperatorEndpoints {
                 .route(
                         "/v1/operator/autopilot/health",
                         List.of("GET"),
-                        new DatacenterRead<>(api, Methods.OPERATOR_SERVER_HEALTH, AutopilotHealthJson::answer))
+                        new DatacenterRead<>(api, OperatorMethods.SERVER_HEALTH, AutopilotHealthJson::response))
                 .route(
                         "/v1/operator/autopilot/state",
                         List.of("GET"),
-                        new DatacenterRead<>(api, Methods.OPERATOR_AUTOPILOT_STATE, AutopilotStateJson::answer));
+                        new DatacenterRead<>(api, OperatorMethods.AUTOPILOT_STATE, AutopilotStateJson::response));
     }
 }

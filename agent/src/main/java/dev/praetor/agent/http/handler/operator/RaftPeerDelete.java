@@ -10,7 +10,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.operator.RaftRemovePeerRequest;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.OperatorMethods;
 
 /** {@code DELETE /v1/operator/raft/peer}: removes a member of the Raft group, by ID or by address; row 113. */
 final class RaftPeerDelete implements Handler {
@@ -41,9 +41,9 @@ final class RaftPeerDelete implements Handler {
                 new WriteRequest(common.token(request)));
         return api.router()
                 .call(
-                        byId ? Methods.OPERATOR_RAFT_REMOVE_PEER_BY_ID : Methods.OPERATOR_RAFT_REMOVE_PEER_BY_ADDRESS,
+                        byId ? OperatorMethods.RAFT_REMOVE_PEER_BY_ID : OperatorMethods.RAFT_REMOVE_PEER_BY_ADDRESS,
                         call,
                         common.caller(request))
-                .map(answer -> Response.empty());
+                .map(response -> Response.empty());
     }
 }

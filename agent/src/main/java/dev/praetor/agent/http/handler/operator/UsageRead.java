@@ -15,7 +15,7 @@ import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.OperatorMethods;
 
 /** {@code GET /v1/operator/usage}: catalog usage counts; row 118. Ignores the requested datacenter. */
 final class UsageRead implements Handler {
@@ -29,19 +29,19 @@ final class UsageRead implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         OperatorUsageRequest call = new OperatorUsageRequest(
                 new DCSpecificRequest(api.datacenter(), null, QuerySourceCodec.ZERO, "", options),
                 request.parameters().has("global"));
         return QueryMetaHeaders.onFailure(api.router()
-                .call(Methods.OPERATOR_USAGE, call, common.caller(request))
-                .map(answer -> answer(answer.value(), options)));
+                .call(OperatorMethods.USAGE, call, common.caller(request))
+                .map(response -> response(response.value(), options)));
     }
 
-    private static Response answer(Usage usage, QueryOptions options) {
+    private static Response response(Usage usage, QueryOptions options) {
         QueryMeta meta = usage.meta();
-        QueryMeta told = new QueryMeta(
+        QueryMeta notified = new QueryMeta(
                 meta.index(),
                 meta.lastContact(),
                 meta.knownLeader(),
@@ -49,7 +49,7 @@ final class UsageRead implements Handler {
                 meta.notModified(),
                 meta.backend(),
                 meta.resultsFilteredByAcls());
-        return Response.json(JsonWriter.encode(new Usage(usage.usage(), told), UsageCodec.INSTANCE))
+        return Response.json(JsonWriter.encode(new Usage(usage.usage(), notified), UsageCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(meta, options));
     }
 

@@ -11,7 +11,7 @@ import dev.praetor.model.explain.ExplainHealthRequest;
 import dev.praetor.model.explain.HealthExplanationCodec;
 import dev.praetor.model.explain.IndexedHealthExplanation;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.PraetorMethods;
+import dev.praetor.protocol.PraetorMethods;
 
 /** {@code GET /v1/praetor/explain/health}: why a service or node is not passing. */
 record ExplainHealth(PraetorCalls calls) implements Handler {
@@ -26,14 +26,14 @@ record ExplainHealth(PraetorCalls calls) implements Handler {
                 parameters.text("id"),
                 calls.options(request));
         if (question.service().isEmpty() == question.node().isEmpty()) {
-            throw new HttpError(400, "Must name either a service or a node");
+            throw new HttpError(400, "Must specify either a service or a node");
         }
         return QueryMetaHeaders.onFailure(
                 calls.call(PraetorMethods.EXPLAIN_HEALTH, question, request).map(ExplainHealth::shown));
     }
 
-    private static Response shown(IndexedHealthExplanation answer) {
-        return Response.json(JsonWriter.encode(answer.explanation(), HealthExplanationCodec.INSTANCE))
-                .with(QueryMetaHeaders.headers(answer.meta()));
+    private static Response shown(IndexedHealthExplanation response) {
+        return Response.json(JsonWriter.encode(response.explanation(), HealthExplanationCodec.INSTANCE))
+                .with(QueryMetaHeaders.headers(response.meta()));
     }
 }

@@ -12,7 +12,7 @@ import dev.praetor.model.explain.IndexedListingExplanation;
 import dev.praetor.model.explain.ListingExplanation;
 import dev.praetor.model.explain.ListingExplanationCodec;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.PraetorMethods;
+import dev.praetor.protocol.PraetorMethods;
 
 /** {@code GET /v1/praetor/explain/listing}: why a node or an instance is still in the catalog. */
 record ExplainListing(PraetorCalls calls) implements Handler {
@@ -28,18 +28,17 @@ record ExplainListing(PraetorCalls calls) implements Handler {
         if (question.node().isEmpty()) {
             throw new HttpError(400, "Missing node name");
         }
-        return QueryMetaHeaders.onFailure(
-                calls.call(PraetorMethods.EXPLAIN_LISTING, question, request).map(answer -> shown(question, answer)));
+        return QueryMetaHeaders.onFailure(calls.call(PraetorMethods.EXPLAIN_LISTING, question, request)
+                .map(response -> shown(question, response)));
     }
 
-    private static Response shown(ExplainListingRequest question, IndexedListingExplanation answer) {
-        ListingExplanation listing = answer.listing();
+    private static Response shown(ExplainListingRequest request, IndexedListingExplanation response) {
+        ListingExplanation listing = response.listing();
         if (listing == null) {
-            String instance =
-                    question.serviceId().isEmpty() ? "" : " with an instance \"" + question.serviceId() + "\"";
-            throw new HttpError(404, "The catalog has no node \"" + question.node() + "\"" + instance);
+            String instance = request.serviceId().isEmpty() ? "" : " with an instance \"" + request.serviceId() + "\"";
+            throw new HttpError(404, "The catalog has no node \"" + request.node() + "\"" + instance);
         }
         return Response.json(JsonWriter.encode(listing, ListingExplanationCodec.INSTANCE))
-                .with(QueryMetaHeaders.headers(answer.meta()));
+                .with(QueryMetaHeaders.headers(response.meta()));
     }
 }

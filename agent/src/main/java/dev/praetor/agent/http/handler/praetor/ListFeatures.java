@@ -8,7 +8,7 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.wire.Codecs;
-import dev.praetor.server.feature.FeatureMethods;
+import dev.praetor.protocol.FeatureMethods;
 import java.util.List;
 
 /** {@code GET /v1/praetor/features}: the features that every server supports. */

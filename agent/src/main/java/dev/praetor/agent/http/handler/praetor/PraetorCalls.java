@@ -7,8 +7,8 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.server.route.Method;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcResponse;
 
 /** Calls Praetor-only RPC methods, which Consul servers and older Praetor servers reject. */
 record PraetorCalls(Api api, CommonParameters common) {
@@ -21,7 +21,7 @@ record PraetorCalls(Api api, CommonParameters common) {
 
     /** Returns the options of a non-blocking query. */
     QueryOptions options(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         return QueryOptionsBuilder.from(common.options(request))
                 .minQueryIndex(0)
                 .build();

@@ -12,7 +12,7 @@ import dev.praetor.model.search.IndexedSearchAnswer;
 import dev.praetor.model.search.SearchAnswerCodec;
 import dev.praetor.model.search.SearchRequest;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.PraetorMethods;
+import dev.praetor.protocol.PraetorMethods;
 import dev.praetor.state.search.SearchQuery;
 import java.util.List;
 
@@ -56,8 +56,8 @@ record Search(PraetorCalls calls) implements Handler {
         }
     }
 
-    private static Response shown(IndexedSearchAnswer answer) {
-        return Response.json(JsonWriter.encode(answer.answer(), SearchAnswerCodec.INSTANCE))
-                .with(QueryMetaHeaders.headers(answer.meta()));
+    private static Response shown(IndexedSearchAnswer response) {
+        return Response.json(JsonWriter.encode(response.answer(), SearchAnswerCodec.INSTANCE))
+                .with(QueryMetaHeaders.headers(response.meta()));
     }
 }

@@ -16,7 +16,7 @@ import dev.praetor.model.query.PreparedQueryExecuteRequest;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QuerySource;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 
 /** Helpers shared by the prepared query endpoints. */
@@ -27,11 +27,13 @@ final class Queries {
 
     private Queries() {}
 
-    static Response answer(RpcResponse<IndexedPreparedQueries> answer, QueryOptions options) {
-        List<PreparedQuery> queries = answer.value().queries();
+    static Response response(RpcResponse<IndexedPreparedQueries> response, QueryOptions options) {
+        List<PreparedQuery> queries = response.value().queries();
         return Response.json(
-                        answer.encodings(), Form.QUERIES, () -> JsonLists.encode(queries, PreparedQueryCodec.INSTANCE))
-                .with(QueryMetaHeaders.headers(answer.value().meta(), options));
+                        response.encodings(),
+                        Form.QUERIES,
+                        () -> JsonLists.encode(queries, PreparedQueryCodec.INSTANCE))
+                .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 
     /**
@@ -65,7 +67,7 @@ final class Queries {
     }
 
     /** Adds the requested consistency level, which these responses also report in their bodies. */
-    static QueryMeta told(QueryMeta meta, QueryOptions options) {
+    static QueryMeta notified(QueryMeta meta, QueryOptions options) {
         String level = options.allowStale() ? "stale" : "leader";
         return new QueryMeta(
                 meta.index(),

@@ -12,7 +12,7 @@ import dev.praetor.model.query.PreparedQueryBuilder;
 import dev.praetor.model.query.PreparedQueryCodec;
 import dev.praetor.model.query.PreparedQueryRequest;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.QueryMethods;
+import dev.praetor.protocol.QueryMethods;
 
 /** {@code PUT} and {@code DELETE /v1/query/<id>}: replaces or deletes a prepared query; rows 99 and 100. */
 final class QueryChange implements Handler {
@@ -37,6 +37,6 @@ final class QueryChange implements Handler {
                 new WriteRequest(common.token(request)));
         return api.router()
                 .call(QueryMethods.APPLY, call, common.caller(request))
-                .map(answer -> Response.empty());
+                .map(response -> Response.empty());
     }
 }

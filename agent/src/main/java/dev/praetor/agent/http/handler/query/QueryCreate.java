@@ -10,7 +10,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.query.PreparedQueryCodec;
 import dev.praetor.model.query.PreparedQueryRequest;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.server.route.QueryMethods;
+import dev.praetor.protocol.QueryMethods;
 
 /** {@code POST /v1/query}: creates a prepared query and returns its ID; row 96. */
 final class QueryCreate implements Handler {
@@ -31,6 +31,6 @@ final class QueryCreate implements Handler {
                 new WriteRequest(common.token(request)));
         return api.router()
                 .call(QueryMethods.APPLY, call, common.caller(request))
-                .map(answer -> Response.id(answer.value()));
+                .map(response -> Response.id(response.value()));
     }
 }

@@ -21,7 +21,7 @@ import dev.praetor.model.query.PreparedQueryExecuteResponseCodec;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.QueryMethods;
+import dev.praetor.protocol.QueryMethods;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +38,9 @@ final class QueryExecute implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         QueryOptions options = common.options(request);
-        PreparedQueryExecuteRequest asked = Queries.execution(api, common, request, QueryEndpoints.EXECUTE, options);
-        PreparedQueryExecuteRequest call = PreparedQueryExecuteRequestBuilder.from(asked)
+        PreparedQueryExecuteRequest requested =
+                Queries.execution(api, common, request, QueryEndpoints.EXECUTE, options);
+        PreparedQueryExecuteRequest call = PreparedQueryExecuteRequestBuilder.from(requested)
                 .connect(connect(request.parameters().text("connect")))
                 .build();
         // The result depends on the token, so tokens do not share cache entries.
@@ -51,8 +52,8 @@ final class QueryExecute implements Handler {
                 _ -> 0,
                 CacheRequest.Kind.SIMPLE,
                 options.token());
-        return QueryMetaHeaders.onFailure(CachedReads.answer(
-                api, question, options, common.caller(request), answer -> answer(answer.value(), options)));
+        return QueryMetaHeaders.onFailure(CachedReads.response(
+                api, question, options, common.caller(request), response -> response(response.value(), options)));
     }
 
     private static boolean connect(String text) {
@@ -75,8 +76,8 @@ final class QueryExecute implements Handler {
                         .toList();
     }
 
-    private static Response answer(PreparedQueryExecuteResponse found, QueryOptions options) {
-        QueryMeta meta = Queries.told(found.meta(), options);
+    private static Response response(PreparedQueryExecuteResponse found, QueryOptions options) {
+        QueryMeta meta = Queries.notified(found.meta(), options);
         PreparedQueryExecuteResponse shown = PreparedQueryExecuteResponseBuilder.from(found)
                 .nodes(shown(found.nodes()))
                 .meta(meta)

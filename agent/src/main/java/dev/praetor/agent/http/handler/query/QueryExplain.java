@@ -13,7 +13,7 @@ import dev.praetor.model.query.PreparedQueryExplainResponseCodec;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.QueryMethods;
+import dev.praetor.protocol.QueryMethods;
 
 /** {@code GET /v1/query/<id or name>/explain}: the query that would be executed, its template filled in; row 102. */
 final class QueryExplain implements Handler {
@@ -31,11 +31,11 @@ final class QueryExplain implements Handler {
         PreparedQueryExecuteRequest call = Queries.execution(api, common, request, QueryEndpoints.EXPLAIN, options);
         return QueryMetaHeaders.onFailure(api.router()
                 .call(QueryMethods.EXPLAIN, call, common.caller(request))
-                .map(answer -> answer(answer.value(), options)));
+                .map(response -> response(response.value(), options)));
     }
 
-    private static Response answer(PreparedQueryExplainResponse explained, QueryOptions options) {
-        QueryMeta meta = Queries.told(explained.meta(), options);
+    private static Response response(PreparedQueryExplainResponse explained, QueryOptions options) {
+        QueryMeta meta = Queries.notified(explained.meta(), options);
         return Response.json(JsonWriter.encode(
                         new PreparedQueryExplainResponse(explained.query(), meta),
                         PreparedQueryExplainResponseCodec.INSTANCE))

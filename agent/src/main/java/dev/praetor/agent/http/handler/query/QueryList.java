@@ -10,7 +10,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QuerySourceCodec;
-import dev.praetor.server.route.QueryMethods;
+import dev.praetor.protocol.QueryMethods;
 
 /** {@code GET /v1/query}: all queries, ordered by ID; row 97. */
 final class QueryList implements Handler {
@@ -30,6 +30,6 @@ final class QueryList implements Handler {
                         QueryMethods.LIST,
                         new DCSpecificRequest(common.datacenter(request), null, QuerySourceCodec.ZERO, "", options),
                         common.caller(request))
-                .map(answer -> Queries.answer(answer, options)));
+                .map(response -> Queries.response(response, options)));
     }
 }

@@ -9,7 +9,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.query.PreparedQuerySpecificRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.QueryMethods;
+import dev.praetor.protocol.QueryMethods;
 
 /** {@code GET /v1/query/<id>}: one query in a list; row 98. */
 final class QueryRead implements Handler {
@@ -28,6 +28,6 @@ final class QueryRead implements Handler {
                 new PreparedQuerySpecificRequest(common.datacenter(request), request.argumentText(), options);
         return QueryMetaHeaders.onFailure(api.router()
                 .call(QueryMethods.GET, call, common.caller(request))
-                .map(answer -> Queries.answer(answer, options)));
+                .map(response -> Queries.response(response, options)));
     }
 }

@@ -15,14 +15,15 @@ import dev.praetor.model.removal.RemoveRequest;
 import dev.praetor.model.removal.RemoveRequestCodec;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcException;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.RpcException;
 import java.util.List;
 
 /** {@code PUT /v1/praetor/remove}: permanently removes a service instance or a node. */
 public final class RemoveEndpoint implements Handler {
     private static final String UNKNOWN_TO_SERVERS =
-            "The servers of this datacenter do not know this request: they are not Praetor's, or of an older version.";
+            "The servers in this datacenter do not support this request: they run Consul or an older version of"
+                    + " Praetor.";
 
     private final Api api;
     private final CommonParameters common;
@@ -38,7 +39,7 @@ public final class RemoveEndpoint implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         RemoveRequest body = JsonBody.strict(request, RemoveRequestCodec.INSTANCE, JsonBody.DECODE_FAILED);
         if (body.node().isEmpty()) {
             throw new HttpError(400, "Must provide Node");
@@ -50,13 +51,13 @@ public final class RemoveEndpoint implements Handler {
                 body.force(),
                 new WriteRequest(common.token(request)));
         return api.router()
-                .call(Methods.CATALOG_REMOVE, call, common.caller(request))
-                .map(answer -> answer(answer.value()))
+                .call(CatalogMethods.REMOVE, call, common.caller(request))
+                .map(response -> response(response.value()))
                 .otherwise(
                         cause -> Reply.failed(isUnknownCall(cause) ? new HttpError(501, UNKNOWN_TO_SERVERS) : cause));
     }
 
-    private static Response answer(RemoveReply reply) {
+    private static Response response(RemoveReply reply) {
         if (!reply.removed()) {
             throw new HttpError(reply.unknown() ? 404 : 409, reply.refusal());
         }

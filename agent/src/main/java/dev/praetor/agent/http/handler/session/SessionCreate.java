@@ -7,13 +7,13 @@ import dev.praetor.agent.http.JsonBody;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.request.SessionRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.session.Session;
 import dev.praetor.model.session.SessionBuilder;
 import dev.praetor.model.session.SessionCodec;
+import dev.praetor.model.session.SessionRequest;
+import dev.praetor.protocol.SessionMethods;
 import dev.praetor.server.endpoint.session.SessionRules;
-import dev.praetor.server.route.Methods;
 import java.time.Duration;
 import java.util.List;
 
@@ -34,15 +34,15 @@ final class SessionCreate implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         SessionRequest call = new SessionRequest(
                 common.datacenter(request),
                 "create",
-                SessionRules.settleChecks(read(request)),
+                SessionRules.normalizeChecks(read(request)),
                 new WriteRequest(common.token(request)));
         return api.router()
-                .call(Methods.SESSION_APPLY, call, common.caller(request))
-                .map(answer -> Response.id(answer.value()));
+                .call(SessionMethods.APPLY, call, common.caller(request))
+                .map(response -> Response.id(response.value()));
     }
 
     private Session read(Request request) {

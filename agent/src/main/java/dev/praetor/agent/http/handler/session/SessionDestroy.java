@@ -7,10 +7,10 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Responses;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.request.SessionRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.session.SessionBuilder;
-import dev.praetor.server.route.Methods;
+import dev.praetor.model.session.SessionRequest;
+import dev.praetor.protocol.SessionMethods;
 
 /** {@code PUT /v1/session/destroy/<id>}: destroys a session, and succeeds even if it does not exist; row 88. */
 final class SessionDestroy implements Handler {
@@ -24,7 +24,7 @@ final class SessionDestroy implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         String id = request.requiredArgument("Missing session");
         SessionRequest call = new SessionRequest(
                 common.datacenter(request),
@@ -32,7 +32,7 @@ final class SessionDestroy implements Handler {
                 new SessionBuilder().id(id).build(),
                 new WriteRequest(common.token(request)));
         return api.router()
-                .call(Methods.SESSION_APPLY, call, common.caller(request))
-                .map(answer -> Responses.TRUE);
+                .call(SessionMethods.APPLY, call, common.caller(request))
+                .map(response -> Responses.TRUE);
     }
 }

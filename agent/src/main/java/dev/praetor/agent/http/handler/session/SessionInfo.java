@@ -9,7 +9,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.SessionSpecificRequest;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.SessionMethods;
 
 /** {@code GET /v1/session/info/<id>}: one session in a list, or an empty list; row 90. */
 final class SessionInfo implements Handler {
@@ -24,11 +24,11 @@ final class SessionInfo implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         QueryOptions options = common.options(request);
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         String id = request.requiredArgument("Missing session");
         SessionSpecificRequest call = new SessionSpecificRequest(common.datacenter(request), id, id, options);
         return QueryMetaHeaders.onFailure(api.router()
-                .call(Methods.SESSION_GET, call, common.caller(request))
-                .map(Sessions::answer));
+                .call(SessionMethods.GET, call, common.caller(request))
+                .map(Sessions::response));
     }
 }

@@ -9,7 +9,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.SessionSpecificRequest;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.SessionMethods;
 
 /** {@code GET /v1/session/list}: all sessions, ordered by ID; row 92. */
 final class SessionList implements Handler {
@@ -24,10 +24,10 @@ final class SessionList implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         QueryOptions options = common.options(request);
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         SessionSpecificRequest call = new SessionSpecificRequest(common.datacenter(request), "", "", options);
         return QueryMetaHeaders.onFailure(api.router()
-                .call(Methods.SESSION_LIST, call, common.caller(request))
-                .map(Sessions::answer));
+                .call(SessionMethods.LIST, call, common.caller(request))
+                .map(Sessions::response));
     }
 }

@@ -9,7 +9,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.SessionMethods;
 
 /** {@code GET /v1/session/node/<node>}: the sessions of a node, ordered by ID; row 91. */
 final class SessionNode implements Handler {
@@ -24,11 +24,11 @@ final class SessionNode implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         QueryOptions options = common.options(request);
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         String node = request.requiredArgument("Missing node name");
         NodeSpecificRequest call = new NodeSpecificRequest(common.datacenter(request), node, "", false, options);
         return QueryMetaHeaders.onFailure(api.router()
-                .call(Methods.SESSION_NODE_SESSIONS, call, common.caller(request))
-                .map(Sessions::answer));
+                .call(SessionMethods.NODE_SESSIONS, call, common.caller(request))
+                .map(Sessions::response));
     }
 }

@@ -10,7 +10,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.SessionSpecificRequest;
 import dev.praetor.model.session.Session;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.SessionMethods;
 import java.util.List;
 
 /** {@code PUT /v1/session/renew/<id>}: restarts the session's TTL; row 89. */
@@ -26,7 +26,7 @@ final class SessionRenew implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         common.options(request);
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         String id = request.requiredArgument("Missing session");
         SessionSpecificRequest call = new SessionSpecificRequest(
                 common.datacenter(request),
@@ -34,9 +34,9 @@ final class SessionRenew implements Handler {
                 id,
                 new QueryOptionsBuilder().token(common.token(request)).build());
         return api.router()
-                .call(Methods.SESSION_RENEW, call, common.caller(request))
-                .map(answer -> {
-                    List<Session> sessions = answer.value().sessions();
+                .call(SessionMethods.RENEW, call, common.caller(request))
+                .map(response -> {
+                    List<Session> sessions = response.value().sessions();
                     if (sessions == null || sessions.isEmpty()) {
                         throw new HttpError(404, "Session id '" + id + "' not found");
                     }

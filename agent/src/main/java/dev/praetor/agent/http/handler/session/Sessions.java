@@ -6,7 +6,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.model.session.IndexedSessions;
 import dev.praetor.model.session.Session;
 import dev.praetor.model.session.SessionCodec;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +18,10 @@ final class Sessions {
 
     private Sessions() {}
 
-    static Response answer(RpcResponse<IndexedSessions> answer) {
-        List<Session> sessions = answer.value().sessions();
-        return Response.json(answer.encodings(), Form.SESSIONS, () -> encode(sessions))
-                .with(QueryMetaHeaders.headers(answer.value().meta()));
+    static Response response(RpcResponse<IndexedSessions> response) {
+        List<Session> sessions = response.value().sessions();
+        return Response.json(response.encodings(), Form.SESSIONS, () -> encode(sessions))
+                .with(QueryMetaHeaders.headers(response.value().meta()));
     }
 
     static byte[] encode(@Nullable List<Session> sessions) {

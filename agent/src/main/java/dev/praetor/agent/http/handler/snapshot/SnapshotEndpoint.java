@@ -45,12 +45,12 @@ public final class SnapshotEndpoint implements Handler {
 
     private Reply<Response> save(Request request) {
         return snapshots
-                .save(question(request, SnapshotRequest.SAVE))
-                .map(saved -> answer(saved, Gzip.isAccepted(request.header("Accept-Encoding"))));
+                .save(request(request, SnapshotRequest.SAVE))
+                .map(saved -> response(saved, Gzip.isAccepted(request.header("Accept-Encoding"))));
     }
 
     /** Consul compresses a snapshot a second time for clients that accept gzip. Praetor only adds the gzip framing. */
-    private static Response answer(SavedSnapshot saved, boolean wrapped) {
+    private static Response response(SavedSnapshot saved, boolean wrapped) {
         List<Response.Header> headers = new ArrayList<>(QueryMetaHeaders.headers(saved.meta()));
         if (wrapped) {
             headers.add(new Response.Header("Content-Encoding", "gzip"));
@@ -60,11 +60,11 @@ public final class SnapshotEndpoint implements Handler {
 
     private Reply<Response> restore(Request request) {
         return snapshots
-                .restore(question(request, SnapshotRequest.RESTORE), request.bodyStream())
+                .restore(request(request, SnapshotRequest.RESTORE), request.bodyStream())
                 .map(restored -> new Response(200, NO_TYPE, List.of(), Body.EMPTY));
     }
 
-    private SnapshotRequest question(Request request, int operation) {
+    private SnapshotRequest request(Request request, int operation) {
         return new SnapshotRequest(
                 parameters.datacenter(request),
                 parameters.token(request),

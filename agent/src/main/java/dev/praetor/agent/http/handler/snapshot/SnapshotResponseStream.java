@@ -50,10 +50,10 @@ final class SnapshotResponseStream implements Streaming {
             pieces.send();
             output.end();
         } catch (ClientGoneException gone) {
-            LOG.debug("the client of a snapshot is gone");
+            LOG.debug("the client disconnected during the snapshot download");
         } catch (IOException | RuntimeException failure) {
-            LOG.atError().addKeyValue("error", failure.getMessage()).log("a snapshot could not be sent");
-            output.breakOff();
+            LOG.atError().addKeyValue("error", failure.getMessage()).log("failed to send the snapshot");
+            output.abort();
         }
     }
 

@@ -7,7 +7,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.StatusMethods;
 import java.util.List;
 
 /**
@@ -22,14 +22,14 @@ public final class StatusEndpoints {
                 List.of("GET"),
                 new DatacenterRead<>(
                         api,
-                        Methods.STATUS_LEADER,
+                        StatusMethods.LEADER,
                         address -> Response.json(JsonWriter.encode(address, Codecs.STRING))));
         routes.route(
                 "/v1/status/peers",
                 List.of("GET"),
                 new DatacenterRead<>(
                         api,
-                        Methods.STATUS_PEERS,
+                        StatusMethods.PEERS,
                         addresses -> Response.json(JsonLists.encode(addresses, Codecs.STRING))));
     }
 }

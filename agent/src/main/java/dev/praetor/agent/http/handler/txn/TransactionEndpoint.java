@@ -14,20 +14,20 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryMetaBuilder;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.model.request.TxnReadRequest;
-import dev.praetor.model.request.TxnRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.txn.TxnError;
 import dev.praetor.model.txn.TxnOp;
+import dev.praetor.model.txn.TxnReadRequest;
 import dev.praetor.model.txn.TxnReadResponse;
 import dev.praetor.model.txn.TxnReadResponseCodec;
+import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.model.txn.TxnResponseCodec;
 import dev.praetor.model.txn.TxnResult;
 import dev.praetor.model.txn.body.TxnBody;
 import dev.praetor.model.wire.JsonException;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.TxnMethods;
 import java.util.List;
 
 /**
@@ -75,19 +75,17 @@ public final class TransactionEndpoint implements Handler {
     private Reply<Response> write(Request request, Operations operations) {
         TxnRequest call =
                 new TxnRequest(common.datacenter(request), operations.list(), new WriteRequest(common.token(request)));
-        return api.router()
-                .call(Methods.TXN_APPLY, call, common.caller(request))
-                .map(answer -> {
-                    TxnResponse shown = shown(answer.value());
-                    return response(shown, JsonWriter.encode(shown, TxnResponseCodec.INSTANCE));
-                });
+        return api.router().call(TxnMethods.APPLY, call, common.caller(request)).map(response -> {
+            TxnResponse shown = shown(response.value());
+            return response(shown, JsonWriter.encode(shown, TxnResponseCodec.INSTANCE));
+        });
     }
 
     private Reply<Response> read(Request request, Operations operations) {
         QueryOptions options = common.options(request);
         TxnReadRequest call = new TxnReadRequest(common.datacenter(request), operations.list(), options);
-        return api.router().call(Methods.TXN_READ, call, common.caller(request)).map(answer -> {
-            TxnReadResponse value = answer.value();
+        return api.router().call(TxnMethods.READ, call, common.caller(request)).map(response -> {
+            TxnReadResponse value = response.value();
             TxnResponse shown = shown(value.response());
             TxnReadResponse read = new TxnReadResponse(shown, meta(value.meta()));
             return response(shown, JsonWriter.encode(read, TxnReadResponseCodec.INSTANCE))

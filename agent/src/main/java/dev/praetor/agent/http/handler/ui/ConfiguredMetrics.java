@@ -23,7 +23,7 @@ final class ConfiguredMetrics implements LocalHandler {
 
     private final Supplier<UiConfig> config;
     private final Executor executor;
-    private volatile @Nullable Made made;
+    private volatile @Nullable Made created;
 
     ConfiguredMetrics(Supplier<UiConfig> config, Executor executor) {
         this.config = config;
@@ -33,29 +33,29 @@ final class ConfiguredMetrics implements LocalHandler {
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {
         UiConfig current = config.get();
-        Made last = made;
+        Made last = created;
         if (last == null || !last.config().equals(current)) {
             last = new Made(current, handler(current));
-            made = last;
+            created = last;
         }
         return last.handler().handle(request);
     }
 
     private LocalHandler handler(UiConfig ui) {
         if (!ui.isServed() || ui.metricsProxy().baseUrl().isEmpty()) {
-            return refusing(404, ui.isServed() ? "Metrics proxy is not enabled" : "UI is not enabled");
+            return rejecting(404, ui.isServed() ? "Metrics proxy is not enabled" : "UI is not enabled");
         }
         try {
             return new UiMetricsProxy(ui, executor);
         } catch (IllegalArgumentException unusable) {
-            return refusing(
+            return rejecting(
                     502,
                     "Invalid ui_config.metrics_proxy.base_url: "
                             + RedactedUrl.of(ui.metricsProxy().baseUrl()));
         }
     }
 
-    private static LocalHandler refusing(int status, String text) {
+    private static LocalHandler rejecting(int status, String text) {
         return request -> {
             throw new HttpError(status, text);
         };

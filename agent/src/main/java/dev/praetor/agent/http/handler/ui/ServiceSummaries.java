@@ -25,8 +25,8 @@ final class ServiceSummaries {
     }
 
     /** Returns the accumulated data of each service. */
-    static SortedMap<String, ServiceSum> sums(List<CheckServiceNode> instances) {
-        SortedMap<String, ServiceSum> sums = new TreeMap<>();
+    static SortedMap<String, ServiceSummaryAccumulator> sums(List<CheckServiceNode> instances) {
+        SortedMap<String, ServiceSummaryAccumulator> sums = new TreeMap<>();
         for (CheckServiceNode instance : instances) {
             Node node = instance.node();
             NodeService service = instance.service();
@@ -35,14 +35,14 @@ final class ServiceSummaries {
             }
             List<HealthCheck> checks = instance.checks() == null ? List.of() : instance.checks();
             sum(sums, service.service()).add(node, service, checks);
-            if (service.kind().equals(ServiceSum.PROXY)) {
+            if (service.kind().equals(ServiceSummaryAccumulator.PROXY)) {
                 sum(sums, service.proxy().destinationServiceName()).addProxy(service, checks);
             }
         }
         return sums;
     }
 
-    private static ServiceSum sum(SortedMap<String, ServiceSum> sums, String service) {
-        return sums.computeIfAbsent(service, none -> new ServiceSum());
+    private static ServiceSummaryAccumulator sum(SortedMap<String, ServiceSummaryAccumulator> sums, String service) {
+        return sums.computeIfAbsent(service, none -> new ServiceSummaryAccumulator());
     }
 }

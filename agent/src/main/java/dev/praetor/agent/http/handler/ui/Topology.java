@@ -23,7 +23,7 @@ final class Topology {
     private static final String QUERY = "prepared_query";
     private static final String SERVERS = "consul";
 
-    private final SortedMap<String, ServiceSum> sums;
+    private final SortedMap<String, ServiceSummaryAccumulator> sums;
     private final List<NodeService> proxies = new ArrayList<>();
 
     /**
@@ -33,7 +33,7 @@ final class Topology {
         sums = ServiceSummaries.sums(instances);
         for (CheckServiceNode instance : instances) {
             NodeService service = instance.service();
-            if (service != null && service.kind().equals(ServiceSum.PROXY)) {
+            if (service != null && service.kind().equals(ServiceSummaryAccumulator.PROXY)) {
                 proxies.add(service);
             }
         }
@@ -41,7 +41,7 @@ final class Topology {
 
     /** Returns the upstreams and downstreams of a service or ingress gateway. */
     TopologySummary around(String service, boolean gateway) {
-        ServiceSum own = sums.getOrDefault(service, new ServiceSum());
+        ServiceSummaryAccumulator own = sums.getOrDefault(service, new ServiceSummaryAccumulator());
         SortedSet<String> upstreams = new TreeSet<>();
         if (!gateway && own.reachesAll()) {
             sums.forEach((name, sum) -> {
@@ -64,7 +64,7 @@ final class Topology {
                 false);
     }
 
-    private static boolean isOrdinary(String name, ServiceSum sum) {
+    private static boolean isOrdinary(String name, ServiceSummaryAccumulator sum) {
         return sum.hasInstances() && sum.kind().isEmpty() && !name.equals(SERVERS);
     }
 
@@ -97,15 +97,15 @@ final class Topology {
                         .toList();
     }
 
-    private List<NeighbourSummary> summaries(SortedSet<String> allowed, SortedSet<String> registered) {
+    private List<NeighborSummary> summaries(SortedSet<String> allowed, SortedSet<String> registered) {
         SortedSet<String> names = new TreeSet<>(allowed);
         names.addAll(registered);
-        List<NeighbourSummary> summaries = new ArrayList<>();
-        for (Map.Entry<String, ServiceSum> known : sums.entrySet()) {
+        List<NeighborSummary> summaries = new ArrayList<>();
+        for (Map.Entry<String, ServiceSummaryAccumulator> known : sums.entrySet()) {
             String name = known.getKey();
-            if (names.contains(name) && !known.getValue().kind().equals(ServiceSum.PROXY)) {
+            if (names.contains(name) && !known.getValue().kind().equals(ServiceSummaryAccumulator.PROXY)) {
                 summaries.add(
-                        NeighbourSummary.of(name, known.getValue(), registered.contains(name) ? REGISTERED : ALLOWED));
+                        NeighborSummary.of(name, known.getValue(), registered.contains(name) ? REGISTERED : ALLOWED));
             }
         }
         return summaries;

@@ -15,6 +15,6 @@ import java.util.List;
 record TopologySummary(
         String protocol,
         boolean transparentProxy,
-        List<NeighbourSummary> upstreams,
-        List<NeighbourSummary> downstreams,
+        List<NeighborSummary> upstreams,
+        List<NeighborSummary> downstreams,
         @Key("FilteredByACLs") boolean filteredByAcls) {}

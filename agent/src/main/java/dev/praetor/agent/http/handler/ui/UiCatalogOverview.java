@@ -10,7 +10,7 @@ import dev.praetor.model.catalog.CatalogSummaryCodec;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.InternalMethods;
 
 /**
  * {@code GET /v1/internal/ui/catalog-overview}: current catalog counts; row 155. Ignores the namespace and partition.
@@ -34,10 +34,10 @@ final class UiCatalogOverview implements Handler {
         DCSpecificRequest call =
                 new DCSpecificRequest(common.datacenter(request), null, common.source(request), "", options);
         return api.router()
-                .call(Methods.INTERNAL_CATALOG_OVERVIEW, call, common.caller(request))
-                .map(answer -> Response.json(
-                        answer.encodings(),
+                .call(InternalMethods.CATALOG_OVERVIEW, call, common.caller(request))
+                .map(response -> Response.json(
+                        response.encodings(),
                         Form.SUMMARY,
-                        () -> JsonWriter.encode(answer.value(), CatalogSummaryCodec.INSTANCE)));
+                        () -> JsonWriter.encode(response.value(), CatalogSummaryCodec.INSTANCE)));
     }
 }

@@ -31,8 +31,8 @@ public final class UiEndpoints {
                 .listing(PREFIX + "catalog-overview", GET, new UiCatalogOverview(api))
                 .listing(PREFIX + "service-topology/", GET, guard.serviceRead(new UiServiceTopology(api)))
                 .listing(PREFIX + "exported-services", GET, new UiExportedServices(api))
-                .listing(PREFIX + "gateway-services-nodes/", GET, guard.serviceRead(new UiOfGateway(api)))
-                .listing(PREFIX + "gateway-intentions/", GET, guard.serviceRead(new UiOfGateway(api)))
+                .listing(PREFIX + "gateway-services-nodes/", GET, guard.serviceRead(new UiGateway(api)))
+                .listing(PREFIX + "gateway-intentions/", GET, guard.serviceRead(new UiGateway(api)))
                 .route(PREFIX + "metrics-proxy/", GET, ofHeaders.by(new ConfiguredMetrics(ui, blocking)));
     }
 }

@@ -10,7 +10,7 @@ import dev.praetor.agent.http.Responses;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceDumpRequest;
-import dev.praetor.server.route.Methods;
+import dev.praetor.protocol.InternalMethods;
 
 /**
  * {@code GET /v1/internal/ui/exported-services}: the services exported to a peer; row 154. Always empty until peering
@@ -27,7 +27,7 @@ final class UiExportedServices implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         ServiceDumpRequest call = new ServiceDumpRequest(
                 common.datacenter(request),
@@ -38,8 +38,8 @@ final class UiExportedServices implements Handler {
                 request.parameters().text("peer"),
                 options);
         return QueryMetaHeaders.onFailure(api.router()
-                .call(Methods.INTERNAL_EXPORTED_SERVICES_FOR_PEER, call, common.caller(request))
-                .map(answer -> Responses.NO_LIST.with(
-                        QueryMetaHeaders.headers(answer.value().meta()))));
+                .call(InternalMethods.EXPORTED_SERVICES_FOR_PEER, call, common.caller(request))
+                .map(response -> Responses.NO_LIST.with(
+                        QueryMetaHeaders.headers(response.value().meta()))));
     }
 }

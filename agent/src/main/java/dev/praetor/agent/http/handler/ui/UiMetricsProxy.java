@@ -10,7 +10,7 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.text.RedactedUrl;
 import dev.praetor.base.tls.ServerTrust;
-import dev.praetor.base.tls.SystemAuthorities;
+import dev.praetor.base.tls.SystemCas;
 import dev.praetor.base.tls.TlsContexts;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.model.acl.rule.Access;
@@ -45,7 +45,7 @@ final class UiMetricsProxy implements LocalHandler {
     private static final Logger log = LoggerFactory.getLogger("agent.ui_metrics_proxy");
     private static final Duration CONNECT = Duration.ofSeconds(10);
     private static final Duration TIME = Duration.ofSeconds(60);
-    private static final long LARGEST = 8L << 20;
+    private static final long MAX_BYTES = 8L << 20;
 
     /** The request headers that are forwarded. */
     private static final List<String> PASSED = List.of("Accept", "Cookie", "User-Agent");
@@ -99,16 +99,16 @@ final class UiMetricsProxy implements LocalHandler {
     /** Requires read permission on all nodes and services, because metrics cover all of them. */
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {
-        return rights -> {
-            requireAll(rights, Resource.NODE, "all nodes");
-            requireAll(rights, Resource.SERVICE, "all services");
+        return permissions -> {
+            requireAll(permissions, Resource.NODE, "all nodes");
+            requireAll(permissions, Resource.SERVICE, "all services");
             return pass(request);
         };
     }
 
-    private static void requireAll(Permissions rights, Resource resource, String all) {
-        if (!rights.authorizer().allowsAll(resource, Access.READ)) {
-            throw rights.refusal(resource, Access.READ, all);
+    private static void requireAll(Permissions permissions, Resource resource, String all) {
+        if (!permissions.authorizer().allowsAll(resource, Access.READ)) {
+            throw permissions.denied(resource, Access.READ, all);
         }
     }
 
@@ -116,7 +116,7 @@ final class UiMetricsProxy implements LocalHandler {
         return switch (paths.of(request.argumentText())) {
             case MetricsPath.Verdict.Forbidden() -> Reply.of(new Response(403, null, List.of(), new byte[0]));
             case MetricsPath.Verdict.Invalid() -> throw new HttpError(400, "Invalid path.");
-            case MetricsPath.Verdict.Allowed(String path) -> ask(target(path, request), request);
+            case MetricsPath.Verdict.Allowed(String path) -> call(target(path, request), request);
         };
     }
 
@@ -132,30 +132,30 @@ final class UiMetricsProxy implements LocalHandler {
         }
     }
 
-    private Reply<Response> ask(URI target, Request request) {
+    private Reply<Response> call(URI target, Request request) {
         HttpClient client;
         try {
             // The HTTP client does its own name resolution.
-            GoHosts.refuseNumber(String.valueOf(target.getHost()));
+            GoHosts.rejectNumber(String.valueOf(target.getHost()));
             client = client();
         } catch (UnknownHostException | TlsException e) {
             return Reply.of(failed(e));
         }
         log.atDebug().addKeyValue("to", RedactedUrl.of(target.toString())).log("proxying request");
-        CompletableFuture<HttpResponse<byte[]>> asked = client.sendAsync(
-                question(target, request),
-                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), LARGEST));
-        PendingReply<Response> reply = new PendingReply<>(() -> asked.cancel(true));
+        CompletableFuture<HttpResponse<byte[]>> requested = client.sendAsync(
+                request(target, request),
+                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_BYTES));
+        PendingReply<Response> reply = new PendingReply<>(() -> requested.cancel(true));
         CompletableFuture<Response> answered =
-                asked.handle((answer, fault) -> fault == null ? response(answer) : failed(fault));
-        answered.thenAccept(reply::succeed).exceptionally(fault -> {
-            reply.fail(fault);
+                requested.handle((response, error) -> error == null ? response(response) : failed(error));
+        answered.thenAccept(reply::succeed).exceptionally(error -> {
+            reply.fail(error);
             return null;
         });
         return reply;
     }
 
-    private HttpRequest question(URI target, Request request) {
+    private HttpRequest request(URI target, Request request) {
         HttpRequest.Builder question = HttpRequest.newBuilder(target).GET().timeout(TIME);
         for (String name : PASSED) {
             String value = request.header(name);
@@ -171,47 +171,47 @@ final class UiMetricsProxy implements LocalHandler {
         return question.build();
     }
 
-    private static Response failed(Throwable fault) {
-        log.atError().addKeyValue("error", fault.getMessage()).log("cannot ask the metrics server");
+    private static Response failed(Throwable error) {
+        log.atError().addKeyValue("error", error.getMessage()).log("metrics proxy request failed");
         return new Response(502, null, List.of(), new byte[0]);
     }
 
-    private static Response response(HttpResponse<byte[]> answer) {
+    private static Response response(HttpResponse<byte[]> response) {
         List<Response.Header> headers = new ArrayList<>();
-        for (Map.Entry<String, List<String>> header : answer.headers().map().entrySet()) {
+        for (Map.Entry<String, List<String>> header : response.headers().map().entrySet()) {
             if (!OWN.contains(header.getKey().toLowerCase(Locale.ROOT))
                     && !header.getKey().startsWith(":")) {
                 header.getValue().forEach(value -> headers.add(new Response.Header(header.getKey(), value)));
             }
         }
-        return new Response(answer.statusCode(), null, headers, answer.body());
+        return new Response(response.statusCode(), null, headers, response.body());
     }
 
     private HttpClient.Builder builder() throws TlsException {
         if (!"https".equalsIgnoreCase(base.getScheme())) {
             return HttpClient.newBuilder();
         }
-        ServerTrust trust = ServerTrust.of(SystemAuthorities.of(System.getenv()).loadWithJdk());
+        ServerTrust trust = ServerTrust.of(SystemCas.of(System.getenv()).loadWithJdk());
         return HttpClient.newBuilder().sslContext(TlsContexts.with(null, trust));
     }
 
     private HttpClient client() throws TlsException {
-        HttpClient made = client;
-        if (made != null) {
-            return made;
+        HttpClient created = client;
+        if (created != null) {
+            return created;
         }
         synchronized (this) {
-            made = client;
-            if (made == null) {
-                made = builder()
+            created = client;
+            if (created == null) {
+                created = builder()
                         .version(HttpClient.Version.HTTP_1_1)
                         .followRedirects(HttpClient.Redirect.NEVER)
                         .connectTimeout(CONNECT)
                         .executor(executor)
                         .build();
-                client = made;
+                client = created;
             }
-            return made;
+            return created;
         }
     }
 }

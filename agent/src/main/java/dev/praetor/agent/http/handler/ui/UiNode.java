@@ -14,8 +14,8 @@ import dev.praetor.model.catalog.NodeInfoCodec;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.InternalMethods;
+import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 
 /** {@code GET /v1/internal/ui/node/<name>}: a node with its services and checks, or 404; row 152. */
@@ -34,26 +34,26 @@ final class UiNode implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         String node = request.requiredArgument("Missing node name");
         NodeSpecificRequest call = new NodeSpecificRequest(
                 common.datacenter(request), node, request.parameters().text("peer"), false, options);
         return QueryMetaHeaders.onFailure(api.router()
-                .call(Methods.INTERNAL_NODE_INFO, call, common.caller(request))
-                .map(answer -> answer(request, answer)));
+                .call(InternalMethods.NODE_INFO, call, common.caller(request))
+                .map(response -> response(request, response)));
     }
 
-    private static Response answer(Request request, RpcResponse<IndexedNodeDump> answer) {
+    private static Response response(Request request, RpcResponse<IndexedNodeDump> response) {
         List<NodeInfo> found =
-                PeerRows.filter(answer.value().dump(), request.parameters().text("peer"), NodeInfo::peerName);
+                PeerRows.filter(response.value().dump(), request.parameters().text("peer"), NodeInfo::peerName);
         if (found == null || found.isEmpty()) {
-            return QueryMetaHeaders.missing(request, answer.value().meta());
+            return QueryMetaHeaders.missing(request, response.value().meta());
         }
         return Response.json(
-                        answer.encodings(),
+                        response.encodings(),
                         Form.NODE,
                         () -> JsonWriter.encode(found.getFirst(), NodeInfoCodec.INSTANCE))
-                .with(QueryMetaHeaders.headers(answer.value().meta()));
+                .with(QueryMetaHeaders.headers(response.value().meta()));
     }
 }

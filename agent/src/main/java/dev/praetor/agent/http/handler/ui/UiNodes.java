@@ -12,8 +12,8 @@ import dev.praetor.model.catalog.IndexedNodeDump;
 import dev.praetor.model.catalog.NodeInfoCodec;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.InternalMethods;
+import dev.praetor.protocol.RpcResponse;
 
 /** {@code GET /v1/internal/ui/nodes}: all nodes with their services and checks; row 151. */
 final class UiNodes implements Handler {
@@ -31,20 +31,20 @@ final class UiNodes implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         DCSpecificRequest call =
                 new DCSpecificRequest(common.datacenter(request), null, common.source(request), "", options);
         return QueryMetaHeaders.onFailure(api.router()
-                .call(Methods.INTERNAL_NODE_DUMP, call, common.caller(request))
-                .map(UiNodes::answer));
+                .call(InternalMethods.NODE_DUMP, call, common.caller(request))
+                .map(UiNodes::response));
     }
 
-    private static Response answer(RpcResponse<IndexedNodeDump> answer) {
+    private static Response response(RpcResponse<IndexedNodeDump> response) {
         return Response.json(
-                        answer.encodings(),
+                        response.encodings(),
                         Form.NODES,
-                        () -> JsonLists.encode(answer.value().dump(), NodeInfoCodec.INSTANCE))
-                .with(QueryMetaHeaders.headers(answer.value().meta()));
+                        () -> JsonLists.encode(response.value().dump(), NodeInfoCodec.INSTANCE))
+                .with(QueryMetaHeaders.headers(response.value().meta()));
     }
 }

@@ -14,9 +14,9 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceDumpRequest;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcException;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.InternalMethods;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ final class UiServiceTopology implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         String service = request.argumentText();
         if (service.isEmpty()) {
@@ -58,8 +58,8 @@ final class UiServiceTopology implements Handler {
                 "",
                 QueryOptionsBuilder.from(options).filter("").build());
         return QueryMetaHeaders.onFailure(api.router()
-                .call(Methods.INTERNAL_SERVICE_DUMP, call, common.caller(request))
-                .map(answer -> answer(answer, service, kind)));
+                .call(InternalMethods.SERVICE_DUMP, call, common.caller(request))
+                .map(response -> response(response, service, kind)));
     }
 
     private static String kind(@Nullable String kind) {
@@ -72,19 +72,19 @@ final class UiServiceTopology implements Handler {
         return kind;
     }
 
-    private static Response answer(RpcResponse<IndexedNodesWithGateways> answer, String service, String kind) {
+    private static Response response(RpcResponse<IndexedNodesWithGateways> response, String service, String kind) {
         if (kind.equals(API)) {
             throw new RpcException("not an APIGateway");
         }
-        List<CheckServiceNode> instances = answer.value().nodes();
+        List<CheckServiceNode> instances = response.value().nodes();
         return Response.json(
-                        answer.encodings(),
+                        response.encodings(),
                         new Form(service, kind),
                         () -> JsonWriter.encode(
                                 new Topology(instances == null ? List.of() : instances)
                                         .around(service, kind.equals(INGRESS)),
                                 TopologySummaryCodec.INSTANCE))
                 // The rows that ACLs removed from the dump may be unrelated to this service.
-                .with(QueryMetaHeaders.headers(answer.value().meta().filteredByAcls(false)));
+                .with(QueryMetaHeaders.headers(response.value().meta().filteredByAcls(false)));
     }
 }

@@ -12,8 +12,8 @@ import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.IndexedNodesWithGateways;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceDumpRequest;
-import dev.praetor.server.route.Methods;
-import dev.praetor.server.route.RpcResponse;
+import dev.praetor.protocol.InternalMethods;
+import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 
 /** {@code GET /v1/internal/ui/services}: summaries of all services; row 153. A filter applies to their instances. */
@@ -32,7 +32,7 @@ final class UiServices implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        common.refuseEnterprise(request);
+        common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         ServiceDumpRequest call = new ServiceDumpRequest(
                 common.datacenter(request),
@@ -43,18 +43,18 @@ final class UiServices implements Handler {
                 request.parameters().text("peer"),
                 options);
         return QueryMetaHeaders.onFailure(api.router()
-                .call(Methods.INTERNAL_SERVICE_DUMP, call, common.caller(request))
-                .map(UiServices::answer));
+                .call(InternalMethods.SERVICE_DUMP, call, common.caller(request))
+                .map(UiServices::response));
     }
 
-    private static Response answer(RpcResponse<IndexedNodesWithGateways> answer) {
-        List<CheckServiceNode> instances = answer.value().nodes();
+    private static Response response(RpcResponse<IndexedNodesWithGateways> response) {
+        List<CheckServiceNode> instances = response.value().nodes();
         return Response.json(
-                        answer.encodings(),
+                        response.encodings(),
                         Form.SUMMARIES,
                         () -> JsonLists.encode(
                                 ServiceSummaries.of(instances == null ? List.of() : instances),
                                 ServiceSummaryCodec.INSTANCE))
-                .with(QueryMetaHeaders.headers(answer.value().meta()));
+                .with(QueryMetaHeaders.headers(response.value().meta()));
     }
 }

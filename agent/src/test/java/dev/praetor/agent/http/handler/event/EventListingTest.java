@@ -52,15 +52,15 @@ class EventListingTest {
     }
 
     /** Sends a request with alternating parameter names and values. */
-    private List<Response> ask(String... parameters) {
+    private List<Response> call(String... parameters) {
         List<InternalCalls.Parameter> query = new ArrayList<>();
         for (int position = 0; position < parameters.length; position += 2) {
             query.add(new InternalCalls.Parameter(parameters[position], parameters[position + 1]));
         }
-        List<Response> answers = new ArrayList<>();
+        List<Response> responses = new ArrayList<>();
         Reply<Response> reply = calls.get("/v1/event/list", query, "");
-        reply.whenDone(outcome -> answers.add(((Outcome.Success<Response>) outcome).value()));
-        return answers;
+        reply.whenDone(outcome -> responses.add(((Outcome.Success<Response>) outcome).value()));
+        return responses;
     }
 
     private static String body(Response response) {
@@ -73,10 +73,10 @@ class EventListingTest {
 
     @Test
     void returnsAnEmptyListWithIndexOne() {
-        Response answer = ask().getFirst();
+        Response response = call().getFirst();
 
-        assertThat(body(answer)).isEqualTo("[]");
-        assertThat(index(answer)).isEqualTo("1");
+        assertThat(body(response)).isEqualTo("[]");
+        assertThat(index(response)).isEqualTo("1");
     }
 
     @Test
@@ -84,19 +84,19 @@ class EventListingTest {
         deliver(FIRST, "a");
         deliver(SECOND, "b");
 
-        assertThat(body(ask().getFirst()))
+        assertThat(body(call().getFirst()))
                 .isEqualTo("[{\"ID\":\"" + FIRST + "\",\"Name\":\"a\",\"Payload\":\"cA==\",\"NodeFilter\":\"\","
                         + "\"ServiceFilter\":\"\",\"TagFilter\":\"\",\"Version\":1,\"LTime\":2},{\"ID\":\"" + SECOND
                         + "\",\"Name\":\"b\",\"Payload\":\"cA==\",\"NodeFilter\":\"\",\"ServiceFilter\":\"\","
                         + "\"TagFilter\":\"\",\"Version\":1,\"LTime\":3}]");
-        assertThat(index(ask("name", "a").getFirst())).isEqualTo("5");
-        assertThat(body(ask("name", "A").getFirst())).isEqualTo("[]");
+        assertThat(index(call("name", "a").getFirst())).isEqualTo("5");
+        assertThat(body(call("name", "A").getFirst())).isEqualTo("[]");
     }
 
     @Test
     void waitsForAnotherIndexEvenALowerOne() {
         deliver(FIRST, "a");
-        List<Response> waiting = ask("index", "5");
+        List<Response> waiting = call("index", "5");
         assertThat(waiting).isEmpty();
 
         deliver(SECOND, "a");
@@ -106,7 +106,7 @@ class EventListingTest {
 
     @Test
     void ignoresParametersThatOtherReadsReject() {
-        assertThat(ask("stale", "", "consistent", "", "max_stale", "x", "filter", "(", "ns", "n")
+        assertThat(call("stale", "", "consistent", "", "max_stale", "x", "filter", "(", "ns", "n")
                         .getFirst()
                         .status())
                 .isEqualTo(200);
@@ -114,8 +114,8 @@ class EventListingTest {
 
     @Test
     void rejectsInvalidWaitTimesAndIndexes() {
-        assertThat(body(ask("wait", "x", "index", "y").getFirst())).isEqualTo("Invalid wait time");
-        assertThat(body(ask("index", "-1").getFirst())).isEqualTo("Invalid index");
+        assertThat(body(call("wait", "x", "index", "y").getFirst())).isEqualTo("Invalid wait time");
+        assertThat(body(call("index", "-1").getFirst())).isEqualTo("Invalid index");
     }
 
     @Test

@@ -62,7 +62,7 @@ class TopologyTest {
         return new Topology(instances).around(service, false);
     }
 
-    private static List<String> names(List<NeighbourSummary> neighbours) {
+    private static List<String> names(List<NeighborSummary> neighbours) {
         return neighbours.stream()
                 .map(neighbour -> neighbour.name() + (neighbour.source().equals("proxy-registration") ? "*" : ""))
                 .toList();
@@ -77,7 +77,7 @@ class TopologyTest {
         assertThat(a.transparentProxy()).isTrue();
         assertThat(a.protocol()).isEqualTo("tcp");
         assertThat(a.upstreams())
-                .extracting(NeighbourSummary::transparentProxy)
+                .extracting(NeighborSummary::transparentProxy)
                 .containsExactly(false, true, false, false, false, true);
     }
 

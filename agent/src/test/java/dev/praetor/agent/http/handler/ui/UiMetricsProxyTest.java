@@ -36,7 +36,7 @@ class UiMetricsProxyTest {
     @BeforeEach
     void start() throws IOException {
         metrics = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        metrics.createContext("/", UiMetricsProxyTest::answer);
+        metrics.createContext("/", UiMetricsProxyTest::response);
         metrics.start();
         config = config(true);
         calls = new InternalCalls(new Routes()
@@ -68,7 +68,7 @@ class UiMetricsProxyTest {
         executor.shutdownNow();
     }
 
-    private static void answer(HttpExchange exchange) throws IOException {
+    private static void response(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().toString();
         byte[] body = path.contains("large")
                 ? new byte[9 << 20]
@@ -82,11 +82,11 @@ class UiMetricsProxyTest {
         exchange.close();
     }
 
-    private Response ask(String path, InternalCalls.Parameter... parameters) {
-        CompletableFuture<Response> answer = new CompletableFuture<>();
+    private Response call(String path, InternalCalls.Parameter... parameters) {
+        CompletableFuture<Response> response = new CompletableFuture<>();
         calls.get("/v1/internal/ui/metrics-proxy/" + path, List.of(parameters), "secret")
-                .whenDone(outcome -> answer.complete(((Outcome.Success<Response>) outcome).value()));
-        return answer.join();
+                .whenDone(outcome -> response.complete(((Outcome.Success<Response>) outcome).value()));
+        return response.join();
     }
 
     private static String body(Response response) {
@@ -95,11 +95,11 @@ class UiMetricsProxyTest {
 
     @Test
     void forwardsRequestAndResponseButNotTheToken() {
-        Response answer = ask("query", new InternalCalls.Parameter("query", "up{a=\"b\"}"));
+        Response response = call("query", new InternalCalls.Parameter("query", "up{a=\"b\"}"));
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(body(answer)).isEqualTo("/base/query?query=up%7Ba%3D%22b%22%7D yes null");
-        assertThat(answer.headers())
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(body(response)).isEqualTo("/base/query?query=up%7Ba%3D%22b%22%7D yes null");
+        assertThat(response.headers())
                 .anySatisfy(header -> assertThat(header.name().toLowerCase(Locale.ROOT) + header.value())
                         .isEqualTo("x-backendhere"))
                 .anySatisfy(header -> assertThat(header.value()).isEqualTo("application/vnd.x"));
@@ -107,34 +107,34 @@ class UiMetricsProxyTest {
 
     @Test
     void forwardsAnErrorResponse() {
-        assertThat(ask("fail").status()).isEqualTo(503);
+        assertThat(call("fail").status()).isEqualTo(503);
     }
 
     @Test
     void forwardsOnlyAllowedPaths() {
-        assertThat(ask("nope").status()).isEqualTo(403);
-        assertThat(ask("").status()).isEqualTo(403);
+        assertThat(call("nope").status()).isEqualTo(403);
+        assertThat(call("").status()).isEqualTo(403);
     }
 
     @Test
     void rejectsAnOversizedResponse() {
-        assertThat(ask("large").status()).isEqualTo(502);
+        assertThat(call("large").status()).isEqualTo(502);
     }
 
     @Test
     void aServerThatIsGoneIsABadGateway() {
         metrics.stop(0);
 
-        assertThat(ask("query").status()).isEqualTo(502);
+        assertThat(call("query").status()).isEqualTo(502);
     }
 
     /** Config.md section 9. */
     @Test
     void usesTheCurrentConfiguration() {
-        assertThat(ask("query").status()).isEqualTo(200);
+        assertThat(call("query").status()).isEqualTo(200);
         config = config(false);
-        assertThat(ask("query").status()).isEqualTo(404);
+        assertThat(call("query").status()).isEqualTo(404);
         config = config(true);
-        assertThat(ask("query").status()).isEqualTo(200);
+        assertThat(call("query").status()).isEqualTo(200);
     }
 }

@@ -1,11 +1,11 @@
 package dev.praetor.cli.command.acl.binding;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
 import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 
 /** {@code acl binding-rule delete}. */

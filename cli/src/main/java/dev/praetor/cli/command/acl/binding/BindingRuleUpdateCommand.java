@@ -1,7 +1,6 @@
 package dev.praetor.cli.command.acl.binding;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
 import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
@@ -9,6 +8,7 @@ import dev.praetor.cli.command.acl.AclOutput;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

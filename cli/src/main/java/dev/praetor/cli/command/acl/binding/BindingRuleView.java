@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** Formats binding rules. */
 final class BindingRuleView implements AclView {
 
-    private static final JsonLayout VARIABLES = JsonLayout.ofTexts("Name");
-    private static final JsonLayout FORM = JsonLayout.ofTexts(
+    private static final JsonLayout VARIABLES = JsonLayout.ofStrings("Name");
+    private static final JsonLayout FORM = JsonLayout.ofStrings(
                     "ID", "Description", "AuthMethod", "Selector", "BindType", "BindName")
             .optional("BindVars", VARIABLES)
             .with(0, "CreateIndex", "ModifyIndex");

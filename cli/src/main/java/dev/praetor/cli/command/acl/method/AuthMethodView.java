@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 /** Formats auth methods. Lists omit the configuration. */
 public final class AuthMethodView implements AclView {
 
-    private static final JsonLayout START = JsonLayout.ofTexts()
+    private static final JsonLayout START = JsonLayout.ofStrings()
             .optional("MaxTokenTTL")
             .with("", "Name", "Type")
             .optional("DisplayName", "Description", "TokenLocality");
-    private static final JsonLayout END = JsonLayout.ofTexts().with(0, "CreateIndex", "ModifyIndex");
+    private static final JsonLayout END = JsonLayout.ofStrings().with(0, "CreateIndex", "ModifyIndex");
 
     @Override
     public JsonLayout form() {

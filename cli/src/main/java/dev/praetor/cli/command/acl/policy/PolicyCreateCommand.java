@@ -1,8 +1,7 @@
 package dev.praetor.cli.command.acl.policy;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.DataArgument;
 import dev.praetor.cli.command.acl.AclAgent;
 import dev.praetor.cli.command.acl.AclCommandRunner;
@@ -11,6 +10,7 @@ import dev.praetor.cli.command.acl.AclOutput;
 import dev.praetor.cli.command.acl.PolicyView;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.praetor.cli.command.acl.policy;
 
 import dev.praetor.base.go.GoQuote;
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.acl.rule.RuleSet;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

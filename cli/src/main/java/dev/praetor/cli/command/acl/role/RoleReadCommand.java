@@ -1,8 +1,7 @@
 package dev.praetor.cli.command.acl.role;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
 import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
@@ -11,6 +10,7 @@ import dev.praetor.cli.command.acl.AclOutput;
 import dev.praetor.cli.command.acl.RoleView;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

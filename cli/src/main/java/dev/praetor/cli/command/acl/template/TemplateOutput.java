@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TemplateOutput {
 
-    private static final JsonLayout FORM = JsonLayout.ofTexts("TemplateName", "Schema", "Template", "Description");
+    private static final JsonLayout FORM = JsonLayout.ofStrings("TemplateName", "Schema", "Template", "Description");
 
     private final Setting<String> format;
 

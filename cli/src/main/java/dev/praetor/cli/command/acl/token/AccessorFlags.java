@@ -1,12 +1,12 @@
 package dev.praetor.cli.command.acl.token;
 
-import dev.praetor.cli.Terminal;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.acl.AclAgent;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclKind;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.terminal.Terminal;
 
 /** The {@code -accessor-id} flag and its deprecated alias {@code -id}. */
 final class AccessorFlags {

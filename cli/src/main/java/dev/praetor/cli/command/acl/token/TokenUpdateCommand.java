@@ -1,7 +1,6 @@
 package dev.praetor.cli.command.acl.token;
 
-import dev.praetor.cli.Command;
-import dev.praetor.cli.Terminal;
+import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
 import dev.praetor.cli.command.acl.AclCommandRunner;
 import dev.praetor.cli.command.acl.AclFailure;
@@ -14,6 +13,7 @@ import dev.praetor.cli.command.acl.TokenView;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,0 +1,264 @@
+package dev.praetor.agent;
+
+import dev.praetor.agent.acl.AclObserver;
+import dev.praetor.agent.acl.AgentTokens;
+import dev.praetor.agent.check.CheckFactory;
+import dev.praetor.agent.check.CheckSettings;
+import dev.praetor.agent.check.CriticalServiceReaper;
+import dev.praetor.agent.check.RunningChecks;
+import dev.praetor.agent.check.ScriptPermission;
+import dev.praetor.agent.http.AclGuard;
+import dev.praetor.agent.http.CommonParameters;
+import dev.praetor.agent.http.handler.agent.LocalApi;
+import dev.praetor.agent.http.handler.agent.LocalStats;
+import dev.praetor.agent.local.CheckDefinition;
+import dev.praetor.agent.local.CheckDefinitionFormat;
+import dev.praetor.agent.local.ConfiguredDefinitionException;
+import dev.praetor.agent.local.ConfiguredDefinitions;
+import dev.praetor.agent.local.DefinitionRejectedException;
+import dev.praetor.agent.local.DefinitionStore;
+import dev.praetor.agent.local.Done;
+import dev.praetor.agent.local.LocalCheck;
+import dev.praetor.agent.local.LocalService;
+import dev.praetor.agent.local.LocalSnapshot;
+import dev.praetor.agent.local.LocalState;
+import dev.praetor.agent.local.NodeIdentity;
+import dev.praetor.agent.local.Origin;
+import dev.praetor.agent.local.Registrar;
+import dev.praetor.agent.local.ServiceDefinition;
+import dev.praetor.agent.local.StoredDefinitions;
+import dev.praetor.agent.local.UnknownServiceException;
+import dev.praetor.agent.sync.AntiEntropy;
+import dev.praetor.agent.sync.SyncSettings;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.protocol.Router;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Wires together the agent's local services and checks, the check runners and anti-entropy. Created, started and closed
+ * by a single owner.
+ */
+public final class LocalComponents implements AutoCloseable {
+
+    private final NodeIdentity node;
+    private final LocalState state;
+    private final DefinitionStore store;
+    private final RunningChecks checks;
+    private final AntiEntropy antiEntropy;
+    private final Registrar registrar;
+    private final CriticalServiceReaper criticalServices;
+    private final Timers timers;
+    private final Clock clock;
+    private final RandomGenerator random;
+
+    /**
+     * Creates the components without starting them.
+     *
+     * @param state must be empty
+     * @param store {@link DefinitionStore#NONE} if there is no data directory
+     * @param tokens used for definitions that have no token
+     * @param observer notified when servers deny a request
+     * @param blocking runs blocking tasks, each on its own virtual thread
+     * @param random must be thread-safe
+     * @param clusterSize supplies the number of nodes in the datacenter
+     */
+    public LocalComponents(
+            NodeIdentity node,
+            LocalState state,
+            CheckSettings checkSettings,
+            SyncSettings syncSettings,
+            DefinitionStore store,
+            Router router,
+            AgentTokens tokens,
+            AclObserver observer,
+            Timers timers,
+            Clock clock,
+            Executor blocking,
+            RandomGenerator random,
+            IntSupplier clusterSize) {
+        this.node = node;
+        this.state = state;
+        this.store = store;
+        this.timers = timers;
+        this.clock = clock;
+        this.random = random;
+        CheckFactory factory = new CheckFactory(
+                checkSettings, node, state, store, router, tokens::ofRequests, timers, clock, blocking, random);
+        checks = new RunningChecks(checkSettings, factory);
+        antiEntropy = new AntiEntropy(
+                syncSettings,
+                node,
+                state,
+                router,
+                store,
+                tokens,
+                observer,
+                timers,
+                clock,
+                blocking,
+                random,
+                clusterSize);
+        registrar = new Registrar(node, state, checks, store, antiEntropy, clock);
+        criticalServices = new CriticalServiceReaper(checkSettings, state, registrar, timers, clock);
+    }
+
+    /**
+     * Registers the definitions from the configuration. Call before {@link #start}.
+     *
+     * @param services in config file format, like {@code checks}
+     * @throws ConfiguredDefinitionException if a definition is invalid
+     */
+    public void configure(List<? extends Map<String, ?>> services, List<? extends Map<String, ?>> checks) {
+        services.forEach(tree -> configureService(ConfiguredDefinitions.service(tree)));
+        checks.forEach(tree -> configureCheck(ConfiguredDefinitions.check(tree)));
+    }
+
+    private void configureService(ServiceDefinition service) {
+        String failed = "Failed to register service " + GoQuote.quote(service.name()) + ": ";
+        if (service.name().isEmpty()) {
+            throw new ConfiguredDefinitionException(failed + "Service name missing");
+        }
+        try {
+            ignore(registrar.registerService(service, service.token(), Origin.CONFIG, false));
+        } catch (DefinitionRejectedException cause) {
+            throw new ConfiguredDefinitionException(failed + cause.getMessage());
+        }
+    }
+
+    private void configureCheck(CheckDefinition check) {
+        try {
+            if (check.effectiveId().isEmpty() && check.serviceId().isEmpty()) {
+                throw new DefinitionRejectedException("CheckID missing");
+            }
+            ignore(registrar.registerCheck(check, check.token(), Origin.CONFIG));
+        } catch (DefinitionRejectedException | UnknownServiceException cause) {
+            throw new ConfiguredDefinitionException("Failed to register check '" + check.name() + "': "
+                    + cause.getMessage() + " " + CheckDefinitionFormat.of(check));
+        }
+    }
+
+    /**
+     * Replaces the configured definitions after a reload. API registrations remain.
+     *
+     * @param scripts the new policy for script checks
+     * @throws ConfiguredDefinitionException if a definition is invalid, in which case nothing has changed
+     */
+    public void reconfigure(
+            List<? extends Map<String, ?>> services,
+            List<? extends Map<String, ?>> definitions,
+            ScriptPermission scripts) {
+        ScriptPermission before = checks.scripts();
+        checks.scripts(scripts);
+        try {
+            ignore(registrar.reconfigure(
+                    services.stream().map(ConfiguredDefinitions::service).toList(),
+                    definitions.stream().map(ConfiguredDefinitions::check).toList()));
+        } catch (ConfiguredDefinitionException refused) {
+            checks.scripts(before);
+            throw refused;
+        }
+        checks.applyPermission(before, state.snapshot().checks().values());
+    }
+
+    /** Returns the IDs of all local services. */
+    public Set<String> services() {
+        return Set.copyOf(state.snapshot().services().keySet());
+    }
+
+    /**
+     * Deregisters everything registered through the API, except the given services and their checks. Definitions from
+     * the configuration remain.
+     */
+    public void removeRegistrations(Set<String> kept) {
+        LocalSnapshot all = state.snapshot();
+        for (LocalService service : all.services().values()) {
+            if (service.origin() != Origin.CONFIG && !kept.contains(service.id())) {
+                ignore(registrar.deregisterService(service.id()));
+            }
+        }
+        for (LocalCheck check : all.checks().values()) {
+            if (check.origin() != Origin.CONFIG && !kept.contains(check.check().serviceId())) {
+                ignore(registrar.deregisterCheck(check.id()));
+            }
+        }
+    }
+
+    /** Renews expired TTL checks and syncs everything to the catalog. */
+    public void resume() {
+        checks.renewExpired();
+        onRemovalGossip();
+    }
+
+    /** Syncs changed node information to the catalog. */
+    public void node(NodeIdentity changed) {
+        antiEntropy.node(changed);
+    }
+
+    /** Schedules a full sync because a server became available or a new leader was elected. */
+    public void serverFound() {
+        antiEntropy.serverFound();
+    }
+
+    /** Queries the leader to find out which of this node's entries were removed. */
+    public void onRemovalGossip() {
+        antiEntropy.onRemovalGossip();
+    }
+
+    /** Retries denied updates after the agent's tokens changed. */
+    public void tokensChanged() {
+        antiEntropy.tokensChanged();
+    }
+
+    /** Stops syncing. The leader deregisters a node that leaves, and a late write would register it again. */
+    public void leave() {
+        antiEntropy.close();
+    }
+
+    /** Sets whether to discard the output of future check results. */
+    public void discardOutput(boolean discard) {
+        checks.discardOutput(discard);
+    }
+
+    /**
+     * Ignores a reply. Configured definitions are neither persisted nor synced before startup, so there is nothing to
+     * wait for.
+     */
+    private static void ignore(@Nullable Reply<Done> reply) {
+        if (reply != null) {
+            reply.whenDone(outcome -> {});
+        }
+    }
+
+    /** Returns the dependencies of the service and check endpoints. */
+    public LocalApi api(CommonParameters parameters, AclGuard guard) {
+        return new LocalApi(parameters, guard, node, state, registrar, timers, random);
+    }
+
+    public LocalStats stats() {
+        return new LocalStats(state, checks);
+    }
+
+    /** Restores persisted definitions and starts anti-entropy. Blocks on file reads. */
+    public void start() {
+        StoredDefinitions stored = store.load();
+        registrar.restore(stored, clock.wallMillis() / 1000);
+        antiEntropy.start(stored.sentTags(), registrar::deregisterService);
+        criticalServices.start();
+    }
+
+    @Override
+    public void close() {
+        criticalServices.close();
+        antiEntropy.close();
+        checks.close();
+    }
+}

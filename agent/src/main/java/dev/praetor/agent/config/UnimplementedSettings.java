@@ -1,0 +1,82 @@
+package dev.praetor.agent.config;
+
+import dev.praetor.base.go.GoQuote;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports settings that are accepted but not implemented, as listed in {@code unbuilt-settings.txt}, so that nobody
+ * relies on them. Pure.
+ */
+final class UnimplementedSettings {
+
+    private UnimplementedSettings() {}
+
+    /** Returns one message per setting, in resource order. */
+    static List<String> named(Settings settings) {
+        List<String> lines = new ArrayList<>();
+        for (String row : rows()) {
+            String[] words = row.split(" ", 3);
+            if (asks(settings, words[0], words[1])) {
+                lines.add(words[0] + " has no effect: " + words[2]);
+            }
+        }
+        for (Map<String, Object> service : settings.objects("services")) {
+            if (Settings.mapOf(service.get("connect")).containsKey("sidecar_service")) {
+                lines.add("connect.sidecar_service of service " + service.get("name")
+                        + " has no effect: there is no service mesh yet");
+            }
+        }
+        for (String key : List.of("retry_join", "retry_join_wan")) {
+            for (String address : settings.strings(key)) {
+                if (address.startsWith("provider=")) {
+                    // The rest of the address may hold credentials.
+                    lines.add(key + " entry " + GoQuote.quote(address.split("\\s", 2)[0])
+                            + " has no effect: cloud auto-join is not supported; list addresses or DNS names instead");
+                }
+            }
+        }
+        return lines;
+    }
+
+    private static boolean asks(Settings settings, String key, String when) {
+        Object value = settings.find(key);
+        return switch (when) {
+            case "true" -> Boolean.TRUE.equals(value);
+            case "false" -> Boolean.FALSE.equals(value);
+            case "positive" -> value instanceof Number number && number.doubleValue() > 0;
+            default -> isSet(value);
+        };
+    }
+
+    /** Returns false for an empty string or list, and for an object that contains only empty values. */
+    private static boolean isSet(@Nullable Object value) {
+        return switch (value) {
+            case null -> false;
+            case String text -> !text.isEmpty();
+            case List<?> list -> !list.isEmpty();
+            case Map<?, ?> map -> map.values().stream().anyMatch(UnimplementedSettings::isSet);
+            default -> true;
+        };
+    }
+
+    private static List<String> rows() {
+        try (InputStream in = UnimplementedSettings.class.getResourceAsStream("unbuilt-settings.txt")) {
+            if (in == null) {
+                throw new IllegalStateException("unbuilt-settings.txt is not packaged");
+            }
+            BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+            return reader.lines().filter(line -> !line.startsWith("#")).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

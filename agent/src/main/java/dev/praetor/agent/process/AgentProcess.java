@@ -1,0 +1,221 @@
+package dev.praetor.agent.process;
+
+import dev.praetor.agent.Agent;
+import dev.praetor.agent.HostContext;
+import dev.praetor.agent.config.ConfigException;
+import dev.praetor.agent.config.ConfigLoader;
+import dev.praetor.agent.config.ConfigSources;
+import dev.praetor.agent.config.HostAddresses;
+import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.local.Done;
+import dev.praetor.agent.start.Banner;
+import dev.praetor.agent.start.CompilerPriority;
+import dev.praetor.agent.start.DataDirectory;
+import dev.praetor.agent.start.FatalExit;
+import dev.praetor.agent.start.HeapGuard;
+import dev.praetor.agent.start.HostId;
+import dev.praetor.agent.start.Logs;
+import dev.praetor.agent.start.NodeId;
+import dev.praetor.agent.start.PidFile;
+import dev.praetor.agent.start.ServiceManager;
+import dev.praetor.agent.start.ShutdownMode;
+import dev.praetor.agent.start.Signals;
+import dev.praetor.agent.start.StartException;
+import dev.praetor.agent.start.StartRules;
+import dev.praetor.agent.tls.AgentTls;
+import dev.praetor.base.go.GoDuration;
+import dev.praetor.base.log.LogSystem;
+import dev.praetor.base.task.ParallelTasks;
+import dev.praetor.base.task.Tasks;
+import dev.praetor.base.tls.TlsException;
+import dev.praetor.consensus.FatalErrorHandler;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the agent process from loading its configuration to its exit code, including the banner, logs, PID file and
+ * signals (cli.md sections 1.4 to 1.7). Runs once, on the thread that calls {@link #run}.
+ */
+public final class AgentProcess {
+
+    private static final Logger log = LoggerFactory.getLogger("agent");
+
+    /** The timeout for a graceful leave triggered by a signal (cli.md section 1.7). */
+    private static final long LEAVE_SECONDS = 15;
+
+    private final ConfigSources sources;
+    private final PrintStream out;
+    private final OutputStream logStream;
+    private final PrintStream errors;
+
+    /**
+     * Creates the process without starting it.
+     *
+     * @param out receives the banner; flushed before the first log line
+     * @param logStream receives log lines
+     * @param errors receives the metrics dump on SIGUSR1
+     */
+    public AgentProcess(ConfigSources sources, PrintStream out, OutputStream logStream, PrintStream errors) {
+        this.sources = sources;
+        this.out = out;
+        this.logStream = logStream;
+        this.errors = errors;
+    }
+
+    /**
+     * Runs until a signal or a leave request stops the agent.
+     *
+     * @return the exit code
+     * @throws StartException for errors before the banner, which the caller prints to standard error
+     */
+    public int run() throws StartException {
+        RuntimeConfig config = load();
+        Logs logs = Logs.open(config.logging(), config.syslog(), logStream);
+        String nodeId = nodeId(config);
+        AgentTls tls = tls(config);
+        if (!config.logging().json()) {
+            out.print(Banner.of(config, nodeId));
+            out.flush();
+        }
+        logs.start();
+        Thread.setDefaultUncaughtExceptionHandler((_, failure) -> Tasks.failed("uncaught", failure));
+        CompilerPriority.lower();
+        config.warnings().forEach(log::warn);
+        config.unbuilt().forEach(log::warn);
+        int code = serve(config, nodeId, tls, logs);
+        log.atInfo().addKeyValue("code", code).log("Exit code");
+        logs.close();
+        return code;
+    }
+
+    private RuntimeConfig load() throws StartException {
+        try {
+            return ConfigLoader.load(sources, HostAddresses.ofThisMachine());
+        } catch (ConfigException e) {
+            throw new StartException(e.text(), e.advice());
+        }
+    }
+
+    private static AgentTls tls(RuntimeConfig config) throws StartException {
+        try {
+            return AgentTls.load(config);
+        } catch (TlsException e) {
+            throw new StartException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private String nodeId(RuntimeConfig config) throws StartException {
+        String configured = config.node().id();
+        if (!configured.isEmpty()) {
+            NodeId.checked(configured);
+        }
+        String created = config.node().idOfHost()
+                ? HostId.ofThisMachine()
+                : UUID.randomUUID().toString();
+        if (config.node().dataDirectory() == null) {
+            return configured.isEmpty() ? created : configured;
+        }
+        DataDirectory directory = DataDirectory.open(config.node().dataDirectory());
+        if (config.node().server()) {
+            directory.checkLastSeen(
+                    System.currentTimeMillis() / 1000,
+                    config.consensus().rejoinAgeMaximum(),
+                    GoDuration.format(config.consensus().rejoinAgeMaximum()));
+        }
+        return directory.nodeId(configured, created);
+    }
+
+    private int serve(RuntimeConfig config, String nodeId, AgentTls tls, Logs logs) {
+        CompletableFuture<ShutdownMode> ending = new CompletableFuture<>();
+        ServiceManager manager = ServiceManager.of(System.getenv());
+        Reloads reloads = new Reloads(this::load, logs, manager, config.autoReload());
+        HostContext controls = HostContext.ofMachine(
+                () -> Thread.startVirtualThread(manager::ready),
+                () -> ending.complete(ShutdownMode.left()),
+                reloads,
+                FatalExit.of(ending, AgentProcess::halt),
+                LogSystem.current());
+        Signals signals = Signals.install(config.shutdown(), ending, reloads::onSignal);
+        try (HeapGuard _ = HeapGuard.start(AgentProcess::halt)) {
+            StartRules.check(config);
+            PidFile pidFile = PidFile.write(config.logging().pidFile());
+            Agent agent = Agent.start(config, nodeId, tls, controls);
+            reloads.begin(agent);
+            signals.started(() -> {
+                errors.print(agent.metricsText());
+                errors.flush();
+            });
+            ShutdownMode how = await(ending, config);
+            manager.stopping();
+            boolean done = !how.graceful() || leave(agent);
+            ParallelTasks.run(agent::close, () -> noteLastSeen(config));
+            pidFile.remove();
+            return done ? how.code() : 1;
+        } catch (StartException e) {
+            log.atError().addKeyValue("error", e.text()).log("Error starting agent");
+            return 1;
+        } finally {
+            signals.close();
+        }
+    }
+
+    /** Exits without a shutdown, for a full heap or a shutdown that hangs after a fatal error. */
+    private static void halt() {
+        LogSystem.current().flush();
+        Runtime.getRuntime().halt(FatalErrorHandler.EXIT_STATUS);
+    }
+
+    /** Waits for shutdown, updating the server's last-seen time every hour. */
+    private static ShutdownMode await(CompletableFuture<ShutdownMode> ending, RuntimeConfig config) {
+        while (true) {
+            try {
+                return ending.get(1, TimeUnit.HOURS);
+            } catch (TimeoutException e) {
+                noteLastSeen(config);
+            } catch (InterruptedException | ExecutionException e) {
+                Thread.currentThread().interrupt();
+                return ShutdownMode.now(1);
+            }
+        }
+    }
+
+    private static void noteLastSeen(RuntimeConfig config) {
+        Path directory = config.node().dataDirectory();
+        if (directory == null) {
+            return;
+        }
+        try {
+            DataDirectory.open(directory).noteLastSeen(System.currentTimeMillis() / 1000);
+        } catch (StartException | IOException e) {
+            log.atError().addKeyValue("error", e.getMessage()).log("failed to update server metadata");
+        }
+    }
+
+    /** Leaves gracefully and returns whether that finished in time. */
+    private static boolean leave(Agent agent) {
+        log.info("Gracefully shutting down agent...");
+        CompletableFuture<Done> left = new CompletableFuture<>();
+        agent.leave().whenDone(outcome -> left.complete(Done.DONE));
+        try {
+            left.get(LEAVE_SECONDS, TimeUnit.SECONDS);
+            log.info("Graceful exit completed");
+            return true;
+        } catch (TimeoutException e) {
+            log.info("Timeout on graceful leave. Exiting");
+        } catch (ExecutionException e) {
+            log.atError().addKeyValue("error", e.getMessage()).log("Error on leave");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
+    }
+}

@@ -1,0 +1,148 @@
+package dev.praetor.agent.process;
+
+import dev.praetor.agent.Agent;
+import dev.praetor.agent.config.AutoReload;
+import dev.praetor.agent.config.RestartSettings;
+import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.http.handler.agent.Reload;
+import dev.praetor.agent.start.FileFingerprints;
+import dev.praetor.agent.start.FileWatch;
+import dev.praetor.agent.start.Logs;
+import dev.praetor.agent.start.ServiceManager;
+import dev.praetor.agent.start.StartException;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reloads the configuration on an API request, on SIGHUP and, with {@code auto_reload_config}, when files change
+ * (config.md section 9). This object's lock serializes reloads.
+ */
+final class Reloads implements Reload.Action {
+
+    private static final Logger log = LoggerFactory.getLogger("agent");
+
+    /** The file polling interval. A change is applied after one to two intervals. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    /** Reads the configuration from its sources. */
+    interface Loader {
+
+        RuntimeConfig load() throws StartException;
+    }
+
+    private final Loader loader;
+    private final Logs logs;
+    private final ServiceManager manager;
+    private AutoReload autoReload;
+    private FileWatch files;
+    private @Nullable Agent agent;
+    private volatile List<String> awaitingRestart = List.of();
+
+    /**
+     * @param watched the initial auto-reload settings
+     */
+    Reloads(Loader loader, Logs logs, ServiceManager manager, AutoReload watched) {
+        this.loader = loader;
+        this.logs = logs;
+        this.manager = manager;
+        this.autoReload = watched;
+        this.files = watchOf(watched);
+    }
+
+    /** Enables reloads once the agent is running. */
+    synchronized void begin(Agent started) {
+        agent = started;
+        watchFiles();
+    }
+
+    private FileWatch watchOf(AutoReload watched) {
+        return new FileWatch(() -> FileFingerprints.of(watched.enabled() ? watched.files() : List.of()));
+    }
+
+    private void watchFiles() {
+        if (autoReload.enabled()) {
+            FileWatch watched = files;
+            Thread.ofVirtual().name("config-watch").start(() -> watch(watched));
+        }
+    }
+
+    /** Reloads after each file change, until this watch is replaced. */
+    private void watch(FileWatch watched) {
+        try {
+            while (isCurrent(watched)) {
+                if (watched.changed()) {
+                    log.info("Configuration files changed, reloading");
+                    onSignal();
+                }
+                Thread.sleep(POLL_INTERVAL);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized boolean isCurrent(FileWatch watched) {
+        return files == watched;
+    }
+
+    private void autoReload(AutoReload changed) {
+        if (!changed.equals(autoReload)) {
+            autoReload = changed;
+            files = watchOf(changed);
+            watchFiles();
+        }
+    }
+
+    @Override
+    public synchronized void reload() {
+        Agent running = agent;
+        if (running == null) {
+            throw new IllegalStateException("cannot reload before agent started");
+        }
+        manager.reloading();
+        try {
+            RuntimeConfig changed = loader.load();
+            changed.warnings().forEach(log::warn);
+            changed.unbuilt().forEach(log::warn);
+            running.reload(changed);
+            autoReload(changed.autoReload());
+            awaitingRestart = RestartSettings.changed(running.startupConfig(), changed);
+            if (!awaitingRestart.isEmpty()) {
+                log.atWarn()
+                        .addKeyValue("settings", String.join(", ", awaitingRestart))
+                        .log("Changed settings take effect only after a restart");
+            }
+            level(changed.logging().level());
+        } catch (StartException e) {
+            throw new IllegalArgumentException(e.text(), e);
+        } finally {
+            manager.ready();
+        }
+    }
+
+    @Override
+    public List<String> awaitingRestart() {
+        return awaitingRestart;
+    }
+
+    /** Sets the log level. An invalid level is ignored with a warning. */
+    private void level(String name) {
+        try {
+            logs.level(name);
+        } catch (StartException e) {
+            log.atWarn().addKeyValue("level", name).log("Invalid log level in new configuration");
+        }
+    }
+
+    /** Like {@link #reload}, but logs errors because no caller is waiting. */
+    void onSignal() {
+        try {
+            reload();
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            log.atError().addKeyValue("error", e.getMessage()).log("Reload config failed");
+        }
+    }
+}

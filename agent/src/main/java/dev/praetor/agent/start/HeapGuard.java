@@ -1,0 +1,113 @@
+package dev.praetor.agent.start;
+
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import java.lang.management.MemoryUsage;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps garbage from growing the heap to its limit, and warns when live data approaches it. Blocking queries survive
+ * into the old generation, which the serial collector collects only when it reaches its limit of a quarter of system
+ * memory. This class therefore triggers collections according to {@link HeapRule}. Runs on its own virtual thread from
+ * {@link #start} to {@link #close}.
+ */
+public final class HeapGuard implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger("agent");
+
+    private static final Duration PERIOD = Duration.ofSeconds(5);
+    private static final String REMEDY =
+            "the agent exits when the heap is full; raise the limit, for example with PRAETOR_JAVA_OPTIONS=-Xmx2g";
+
+    private final Thread thread;
+
+    private HeapGuard(Thread thread) {
+        this.thread = thread;
+    }
+
+    /**
+     * Starts monitoring.
+     *
+     * @param end terminates the process immediately, after the reason was logged
+     */
+    public static HeapGuard start(Runnable end) {
+        return new HeapGuard(Thread.ofVirtual().name("heap").start(() -> keep(end)));
+    }
+
+    private static void keep(Runnable end) {
+        HeapRule rule = new HeapRule();
+        HeapWatch watch = new HeapWatch(millis());
+        while (true) {
+            try {
+                Thread.sleep(PERIOD);
+            } catch (InterruptedException closed) {
+                return;
+            }
+            if (rule.isDue(used())) {
+                System.gc();
+                rule.collected(used());
+            }
+            evaluate(watch, end);
+        }
+    }
+
+    private static void evaluate(HeapWatch watch, Runnable end) {
+        long limit = Runtime.getRuntime().maxMemory();
+        // The memory and GC beans cost several megabytes, so load them only when the heap is filling up.
+        boolean roomy = used() < limit / 2;
+        long data = roomy ? 0 : data();
+        switch (watch.check(data, limit, roomy ? 0 : collecting(), millis())) {
+            case FINE -> {
+                // Nothing to report.
+            }
+            case WARN ->
+                log.atWarn()
+                        .addKeyValue("data_mb", data >> 20)
+                        .addKeyValue("limit_mb", limit >> 20)
+                        .addKeyValue("remedy", REMEDY)
+                        .log("heap usage is above 75%");
+            case END -> {
+                log.atError()
+                        .addKeyValue("data_mb", data >> 20)
+                        .addKeyValue("limit_mb", limit >> 20)
+                        .addKeyValue("remedy", REMEDY)
+                        .log("the heap is full; exiting");
+                end.run();
+            }
+        }
+    }
+
+    private static long millis() {
+        return System.nanoTime() / 1_000_000;
+    }
+
+    private static long used() {
+        Runtime runtime = Runtime.getRuntime();
+        return runtime.totalMemory() - runtime.freeMemory();
+    }
+
+    /** Returns the heap usage after the last collections. */
+    private static long data() {
+        long sum = 0;
+        for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+            MemoryUsage left = pool.getType() == MemoryType.HEAP ? pool.getCollectionUsage() : null;
+            sum += left == null ? 0 : left.getUsed();
+        }
+        return sum;
+    }
+
+    private static long collecting() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+                .sum();
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

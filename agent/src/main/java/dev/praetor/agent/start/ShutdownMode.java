@@ -1,0 +1,23 @@
+package dev.praetor.agent.start;
+
+/**
+ * How an agent shuts down.
+ *
+ * @param graceful whether it leaves the cluster first
+ * @param code the exit code
+ */
+public record ShutdownMode(boolean graceful, int code) {
+
+    /** The agent has already left in response to a request. */
+    public static ShutdownMode left() {
+        return new ShutdownMode(false, 0);
+    }
+
+    static ShutdownMode leave() {
+        return new ShutdownMode(true, 0);
+    }
+
+    public static ShutdownMode now(int code) {
+        return new ShutdownMode(false, code);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.praetor.agent.tls;
+
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The expiry of a configured certificate file, and the warning to log as it approaches. Pure.
+ *
+ * @param setting {@code cert_file}, {@code ca_file} or {@code ca_path}
+ * @param file a file or directory
+ * @param end the last valid instant
+ */
+public record CertificateExpiry(String setting, String file, Instant end) {
+
+    /** How long before expiry warnings start. */
+    static final Duration NOTICE = Duration.ofDays(30);
+
+    /** Returns the earliest expiry in a chain, because all its certificates are needed. */
+    public static CertificateExpiry ofChain(String file, List<X509Certificate> chain) {
+        return new CertificateExpiry(
+                "cert_file", file, ends(chain).min(Comparator.naturalOrder()).orElse(Instant.MAX));
+    }
+
+    /** Returns the latest expiry among CAs, because CA files keep old certificates next to their replacements. */
+    public static CertificateExpiry ofCas(String setting, String file, List<X509Certificate> cas) {
+        return new CertificateExpiry(
+                setting, file, ends(cas).max(Comparator.naturalOrder()).orElse(Instant.MAX));
+    }
+
+    private static Stream<Instant> ends(List<X509Certificate> certificates) {
+        return certificates.stream().map(each -> each.getNotAfter().toInstant());
+    }
+
+    boolean isExpired(Instant now) {
+        return now.isAfter(end);
+    }
+
+    /** Returns the warning to log, or {@code null} if expiry is not near. */
+    @Nullable
+    String notice(Instant now) {
+        if (!now.isAfter(end.minus(NOTICE))) {
+            return null;
+        }
+        String when = (isExpired(now) ? " expired on " : " expires on ")
+                + end.atOffset(ZoneOffset.UTC).toLocalDate();
+        return setting + " " + file + when + "; replace it and run reload";
+    }
+}

@@ -1,0 +1,91 @@
+package dev.praetor.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.base.log.LogFormat;
+import dev.praetor.base.log.LogSystem;
+import java.io.ByteArrayOutputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.slf4j.event.Level;
+
+/** A closed agent leaves nothing behind in the process. */
+class AgentShutdownTest {
+
+    private static final String ID = "11111111-2222-3333-4444-555555555555";
+
+    /** The JVM's carrier threads, and Netty's process-wide thread. */
+    private static final List<String> SHARED = List.of("ForkJoinPool-", "VirtualThread-", "globalEventExecutor-");
+
+    private static Agent start(RuntimeConfig config) throws Exception {
+        HostContext controls = HostContext.ofMachine(() -> {}, () -> {}, () -> {}, (_, _) -> {}, LogSystem.current());
+        return Agent.start(config, ID, controls);
+    }
+
+    private static Set<Thread> threads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> SHARED.stream().noneMatch(thread.getName()::startsWith))
+                .collect(Collectors.toSet());
+    }
+
+    private static int write(int port) throws Exception {
+        HttpURLConnection connection = (HttpURLConnection)
+                URI.create("http://127.0.0.1:" + port + "/v1/kv/a").toURL().openConnection();
+        connection.setRequestMethod("PUT");
+        connection.setRequestProperty("Connection", "close");
+        try {
+            return connection.getResponseCode();
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    @Test
+    void noThreadIsLeft() throws Exception {
+        int port = AgentTest.freePort();
+        RuntimeConfig config = AgentTest.config(port, "");
+        Set<Thread> before = threads();
+        try (Agent _ = start(config)) {
+            assertThat(write(port)).isEqualTo(200);
+            assertThat(threads()).hasSizeGreaterThan(before.size());
+        }
+        Set<Thread> left = threads();
+        left.removeAll(before);
+        for (Thread thread : left) {
+            assertThat(thread.join(Duration.ofSeconds(10))).as(thread.getName()).isTrue();
+        }
+    }
+
+    /** At that point an election, registrations and the first full sync are still in progress. */
+    @Test
+    void stopsQuietlyAndReleasesPortsRightAfterStartup() throws Exception {
+        RuntimeConfig config = AgentTest.config(AgentTest.freePort(), "");
+        Queue<Throwable> uncaught = new ConcurrentLinkedQueue<>();
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
+        Thread.setDefaultUncaughtExceptionHandler((_, failure) -> uncaught.add(failure));
+        LogSystem.Attachment tap = LogSystem.current().attach(Level.WARN, LogFormat.TEXT, log::writeBytes);
+        try {
+            for (int times = 0; times < 30; times++) {
+                Agent agent = start(config);
+                agent.close();
+                agent.close();
+            }
+        } finally {
+            tap.close();
+            Thread.setDefaultUncaughtExceptionHandler(handler);
+        }
+        assertThat(uncaught).isEmpty();
+        assertThat(log.toString(StandardCharsets.UTF_8).lines())
+                .allSatisfy(line -> assertThat(line).endsWith("serf: Shutdown without a Leave"));
+    }
+}

@@ -1,0 +1,131 @@
+package dev.praetor.cli.command.lock;
+
+import dev.praetor.base.go.GoExec;
+import dev.praetor.cli.process.CommandProcess;
+import dev.praetor.cli.process.SignalForwarder;
+import dev.praetor.cli.terminal.Terminal;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Runs a child process while a lock is held. If the lock is lost or the command is interrupted, the child is
+ * terminated, then killed after a grace period (cli.md section 2.2, row lock). Single-use; confined to the command's
+ * thread.
+ */
+final class LockedProcess {
+
+    private static final int FAILED = 2;
+    private static final int GRACE_SECONDS = 5;
+
+    private final HeldLock lock;
+    private final CompletableFuture<String> interruption;
+    private final SignalForwarder signals;
+    private final LockProgress steps;
+    private final Terminal terminal;
+
+    /**
+     * Creates an instance without starting the child.
+     *
+     * @param interruption completes with the name of the signal that interrupted the command
+     * @param signals the signals to forward to the running child
+     */
+    LockedProcess(HeldLock lock, CompletableFuture<String> interruption, SignalForwarder signals, LockProgress steps) {
+        this.lock = lock;
+        this.interruption = interruption;
+        this.signals = signals;
+        this.steps = steps;
+        this.terminal = steps.terminal();
+    }
+
+    /** Runs the child and waits for it. Returns 2 if it failed on its own or could not be started, and 0 otherwise. */
+    int run(List<String> arguments, boolean shell, CommandProcess.Input input) {
+        CompletableFuture<Void> loss = awaitLoss();
+        steps.print("Starting handler");
+        CommandProcess child;
+        try {
+            child = signals.start(
+                    () -> CommandProcess.start(terminal, arguments, shell, Map.of("CONSUL_LOCK_HELD", "true"), input));
+        } catch (IOException e) {
+            terminal.error().println("Error starting handler: " + e.getMessage());
+            return FAILED;
+        }
+        CompletableFuture<Integer> exit = awaitExit(child);
+        CompletableFuture.anyOf(exit, interruption, loss).join();
+        if (exit.isDone()) {
+            report(exit.join());
+            steps.print("Child terminated, releasing lock");
+            return exit.join() == 0 ? 0 : FAILED;
+        }
+        String signal = interruption.getNow("");
+        steps.print(signal.isEmpty() ? "Lock lost, killing child" : "Shutdown triggered, killing child");
+        terminate(child, signal, exit);
+        return 0;
+    }
+
+    private CompletableFuture<Void> awaitLoss() {
+        CompletableFuture<Void> loss = new CompletableFuture<>();
+        Thread.ofVirtual().name("lock-monitor").start(() -> {
+            try {
+                lock.awaitLoss();
+                loss.complete(null);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        return loss;
+    }
+
+    private static CompletableFuture<Integer> awaitExit(CommandProcess child) {
+        CompletableFuture<Integer> exit = new CompletableFuture<>();
+        Thread.ofVirtual().name("child").start(() -> {
+            try {
+                exit.complete(child.await());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        return exit;
+    }
+
+    /** Forwards the original signal before SIGTERM, because the child may handle SIGINT differently. */
+    private void terminate(CommandProcess child, String signal, CompletableFuture<Integer> exit) {
+        if (!signal.isEmpty() && !signal.equals("TERM")) {
+            child.signal(signal);
+        }
+        steps.print("Terminating child pid " + child.id());
+        child.signal("TERM");
+        boolean ended = exitsInTime(exit);
+        if (!ended) {
+            steps.print("Child did not exit after grace period of " + GRACE_SECONDS + "s");
+            steps.print("Killing child pid " + child.id());
+            child.kill();
+        }
+        report(exit.join());
+        if (ended) {
+            steps.print("Child terminated");
+        }
+    }
+
+    private static boolean exitsInTime(CompletableFuture<Integer> exit) {
+        try {
+            exit.get(GRACE_SECONDS, TimeUnit.SECONDS);
+            return true;
+        } catch (TimeoutException | ExecutionException late) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private void report(int status) {
+        if (status != 0) {
+            terminal.error().println("Error running handler: " + GoExec.exitText(status));
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.praetor.cli.process;
+
+import dev.praetor.base.go.GoExec;
+import dev.praetor.base.process.ChildProcess;
+import dev.praetor.base.process.ProcessStreams;
+import dev.praetor.cli.terminal.Terminal;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+
+/** A child process that writes to the command's output streams. One thread waits for it; any thread may signal it. */
+public final class CommandProcess {
+
+    private final ChildProcess program;
+
+    private CommandProcess(ChildProcess program) {
+        this.program = program;
+    }
+
+    /** The child's standard input. */
+    public sealed interface Input {
+
+        /** Empty input. */
+        record None() implements Input {}
+
+        /** The command's own standard input. */
+        record Own() implements Input {}
+
+        /** A fixed sequence of bytes. */
+        record Given(byte[] bytes) implements Input {}
+    }
+
+    /**
+     * Starts a child process.
+     *
+     * @param arguments the program and its arguments, or the words of a shell command line if {@code shell} is set
+     * @param environment variables to add to the command's environment
+     * @throws IOException with Go's message if the process cannot be started
+     */
+    public static CommandProcess start(
+            Terminal terminal, List<String> arguments, boolean shell, Map<String, String> environment, Input input)
+            throws IOException {
+        List<String> command = shell ? GoExec.shell(terminal.environment(), String.join(" ", arguments)) : arguments;
+        terminal.out().flush();
+        terminal.error().flush();
+        return new CommandProcess(ChildProcess.start(command, environment, streams(terminal, input)));
+    }
+
+    private static ProcessStreams streams(Terminal terminal, Input input) throws IOException {
+        boolean own = input instanceof Input.Own;
+        byte[] given = input instanceof Input.Given(byte[] bytes) ? bytes : new byte[0];
+        if (terminal.isProcess()) {
+            return new ProcessStreams.Inherited(own, given);
+        }
+        return new ProcessStreams.Piped(
+                own ? terminal.in().readAllBytes() : given, to(terminal.out()), to(terminal.error()));
+    }
+
+    private static ProcessStreams.Printed to(PrintStream stream) {
+        return (bytes, length) -> {
+            stream.write(bytes, 0, length);
+            stream.flush();
+        };
+    }
+
+    public long id() {
+        return program.id();
+    }
+
+    /** Waits for the process to exit and for all of its output, and returns the exit status as Java reports it. */
+    public int await() throws InterruptedException {
+        return program.await();
+    }
+
+    /**
+     * Sends a signal to the process and its descendants.
+     *
+     * @param name the signal name without {@code SIG}, such as {@code TERM}
+     */
+    public void signal(String name) {
+        program.signal(name);
+    }
+
+    /** Kills the process and its descendants. */
+    public void kill() {
+        program.kill();
+    }
+}

@@ -1,0 +1,121 @@
+package dev.praetor.interop.architecture;
+
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+
+/** Checks that modules depend only on lower layers and have no cycles. */
+@AnalyzeClasses(packages = "dev.praetor", importOptions = ImportOption.DoNotIncludeTests.class)
+final class DependencyRulesTest {
+
+    @ArchTest
+    static final ArchRule dependenciesPointDown = layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .layer("testing")
+            .definedBy("dev.praetor.testing..")
+            .layer("embedded")
+            .definedBy("dev.praetor.embedded..")
+            .layer("cli")
+            .definedBy("dev.praetor.cli..")
+            .layer("agent")
+            .definedBy("dev.praetor.agent..")
+            .layer("mesh")
+            .definedBy("dev.praetor.mesh..")
+            .layer("envoy")
+            .definedBy("dev.praetor.envoy..")
+            .layer("grpc")
+            .definedBy("dev.praetor.grpc..")
+            .layer("server")
+            .definedBy("dev.praetor.server..")
+            .layer("consensus")
+            .definedBy("dev.praetor.consensus..")
+            .layer("gossip")
+            .definedBy("dev.praetor.gossip..")
+            .layer("rpc")
+            .definedBy("dev.praetor.rpc..")
+            .layer("protocol")
+            .definedBy("dev.praetor.protocol..")
+            .layer("state")
+            .definedBy("dev.praetor.state..")
+            .layer("model")
+            .definedBy("dev.praetor.model..")
+            .layer("base")
+            .definedBy("dev.praetor.base..")
+            .layer("client")
+            .definedBy("dev.praetor.client..")
+            .whereLayer("client")
+            .mayNotAccessAnyLayer()
+            .whereLayer("base")
+            .mayNotAccessAnyLayer()
+            .whereLayer("model")
+            .mayOnlyAccessLayers("base")
+            .whereLayer("state")
+            .mayOnlyAccessLayers("model", "base")
+            .whereLayer("rpc")
+            .mayOnlyAccessLayers("model", "base")
+            .whereLayer("gossip")
+            .mayOnlyAccessLayers("model", "base")
+            .whereLayer("consensus")
+            .mayOnlyAccessLayers("rpc", "state", "model", "base")
+            .whereLayer("server")
+            .mayOnlyAccessLayers("consensus", "gossip", "rpc", "protocol", "state", "model", "base")
+            .whereLayer("grpc")
+            .mayOnlyAccessLayers("server", "rpc", "protocol", "state", "model", "base")
+            .whereLayer("protocol")
+            .mayOnlyAccessLayers("model", "base")
+            .whereLayer("envoy")
+            .mayOnlyAccessLayers("model", "base")
+            .whereLayer("mesh")
+            .mayOnlyAccessLayers("envoy", "grpc", "server", "rpc", "protocol", "state", "model", "base")
+            .whereLayer("agent")
+            .mayOnlyAccessLayers(
+                    "mesh",
+                    "envoy",
+                    "grpc",
+                    "server",
+                    "consensus",
+                    "gossip",
+                    "rpc",
+                    "protocol",
+                    "state",
+                    "model",
+                    "base")
+            .whereLayer("cli")
+            .mayOnlyAccessLayers(
+                    "agent",
+                    "mesh",
+                    "envoy",
+                    "grpc",
+                    "server",
+                    "consensus",
+                    "gossip",
+                    "rpc",
+                    "protocol",
+                    "state",
+                    "model",
+                    "base")
+            .whereLayer("embedded")
+            .mayOnlyAccessLayers(
+                    "cli",
+                    "agent",
+                    "mesh",
+                    "envoy",
+                    "grpc",
+                    "server",
+                    "consensus",
+                    "gossip",
+                    "rpc",
+                    "state",
+                    "model",
+                    "base")
+            .whereLayer("testing")
+            .mayOnlyAccessLayers("client");
+
+    @ArchTest
+    static final ArchRule modulesHaveNoCycles =
+            slices().matching("dev.praetor.(*)..").should().beFreeOfCycles();
+}

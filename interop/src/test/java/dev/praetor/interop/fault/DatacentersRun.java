@@ -1,0 +1,190 @@
+package dev.praetor.interop.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.interop.fault.cluster.Cluster;
+import dev.praetor.interop.fault.cluster.TwoDatacenters;
+import dev.praetor.interop.fault.nemesis.FaultContext;
+import dev.praetor.interop.fault.nemesis.Nemeses;
+import dev.praetor.interop.fault.nemesis.Nemesis;
+import dev.praetor.interop.fault.workload.CheckResult;
+import dev.praetor.interop.fault.workload.ClientRoute;
+import dev.praetor.interop.fault.workload.LeaderTerm;
+import dev.praetor.interop.fault.workload.SharedObjects;
+import dev.praetor.interop.fault.workload.SharedWork;
+import dev.praetor.interop.fault.workload.StableLeader;
+import dev.praetor.interop.fault.workload.Workload;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicReference;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+
+/**
+ * Runs clients against two datacenters while repeatedly cutting and healing the WAN link. Each partition also kills a
+ * leader, alternating between the datacenters. Owned by one thread; single use.
+ */
+final class DatacentersRun {
+
+    private static final int SERVERS = 3;
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    /** How long replication may take to catch up after the link is healed. */
+    private static final Duration COPY_LIMIT = Duration.ofMinutes(1);
+
+    private static final int MAX_ELECTIONS = 4;
+
+    /** The number of new writes that shows a datacenter is serving its clients. */
+    private static final int WRITES = 30;
+
+    /** Each client's pause between requests. Six servers share one machine, and this is not a load test. */
+    private static final Duration PAUSE = Duration.ofMillis(20);
+
+    private final Duration time;
+    private final SplittableRandom random;
+    private final long seed;
+    private final long began = System.nanoTime();
+    private final List<String> violations = new ArrayList<>();
+
+    /**
+     * @param time how long to keep injecting faults
+     * @param seed the seed for all random choices
+     */
+    DatacentersRun(Duration time, long seed) {
+        this.time = time;
+        this.seed = seed;
+        this.random = new SplittableRandom(seed);
+    }
+
+    /** A datacenter and the clients that use its keys. */
+    private record Site(String name, Cluster cluster, Workload workload) {}
+
+    /**
+     * The result of a run.
+     *
+     * @param checkResults the results for both datacenters
+     * @param violations the violations observed during fault injection
+     * @param lost the fraction of packets that the link dropped
+     */
+    record Result(List<CheckResult> checkResults, List<String> violations, double lost) {}
+
+    /** Runs the test and prints a report. */
+    Result run(Path directory) throws IOException {
+        try (TwoDatacenters sites = TwoDatacenters.start(SERVERS, directory, seed)) {
+            print("both datacenters serve");
+            awaitReplicas(sites);
+            Cluster primary = sites.primary();
+            Cluster secondary = sites.secondary();
+            try (Workload one = Workload.start(primary, new ClientRoute(secondary, "dc1"), PAUSE, random.split());
+                    Workload two = Workload.start(secondary, new ClientRoute(primary, "dc2"), PAUSE, random.split())) {
+                List<Site> turns = Arrays.asList(new Site("dc1", primary, one), new Site("dc2", secondary, two));
+                Collections.rotate(turns, random.nextInt(2));
+                long faults = System.nanoTime();
+                do {
+                    cutAndHeal(sites, turns.getFirst(), turns.getLast());
+                    Collections.reverse(turns);
+                } while (System.nanoTime() - faults < time.toNanos());
+                one.stop();
+                two.stop();
+                Result result = new Result(List.of(one.evaluate(), two.evaluate()), violations, sites.lost());
+                report(result);
+                return result;
+            }
+        }
+    }
+
+    /**
+     * @param struck the datacenter whose leader is also killed
+     */
+    private void cutAndHeal(TwoDatacenters sites, Site struck, Site spared) throws IOException {
+        List<ClientRoute> ways =
+                List.of(ClientRoute.straight(sites.primary()), ClientRoute.straight(sites.secondary()));
+        try (SharedWork shared = SharedWork.start(ways, random.split())) {
+            awaitWrites(struck, spared);
+            StableLeader calm = StableLeader.now(spared.cluster(), spared.workload());
+            sites.cut();
+            print("the line is cut");
+            awaitWrites(struck, spared);
+            Nemesis kill = Nemeses.fitting(struck.cluster()).stream()
+                    .filter(nemesis -> nemesis.name().equals("kill leader"))
+                    .findFirst()
+                    .orElseThrow();
+            kill.strike(struck.cluster(), new FaultContext(random.split(), what -> print(struck.name() + ": " + what)));
+            print(struck.name() + ": writes everywhere after "
+                    + struck.cluster().awaitWritable(LIMIT).toMillis() + " ms");
+            sites.awaitPartitioned(LIMIT);
+            print("every server has noticed that the line is cut");
+            awaitWrites(struck, spared);
+            sites.heal();
+            print("the line is whole");
+            shared.stop();
+            SharedObjects originals = awaitReplicas(sites);
+            violations.addAll(shared.violations(originals));
+            sites.awaitReconnected(LIMIT);
+            print("every server reaches the other datacenter; written for both: " + shared.tally());
+            calm.violation().ifPresent(violations::add);
+        }
+    }
+
+    private void awaitWrites(Site... sites) {
+        for (Site site : sites) {
+            long before = site.workload().tally().of("Append answered");
+            Awaitility.await("a datacenter serves its own clients")
+                    .atMost(LIMIT)
+                    .until(() -> site.workload().tally().of("Append answered") >= before + WRITES);
+        }
+    }
+
+    /**
+     * Waits until the secondary datacenter has replicated the primary's objects, and returns them. Replication runs on
+     * the leader, so the timeout restarts after an election, which can happen on a slow machine.
+     */
+    private SharedObjects awaitReplicas(TwoDatacenters sites) {
+        for (int elections = 0; ; elections++) {
+            LeaderTerm term = LeaderTerm.now(sites.secondary());
+            try {
+                return awaitReplicasOfOneLeader(sites);
+            } catch (ConditionTimeoutException late) {
+                if (elections == MAX_ELECTIONS || term.lasts()) {
+                    throw late;
+                }
+                print("the leader that copies was replaced");
+            }
+        }
+    }
+
+    private SharedObjects awaitReplicasOfOneLeader(TwoDatacenters sites) {
+        AtomicReference<SharedObjects> originals = new AtomicReference<>();
+        Awaitility.await("the copies are equal to their originals")
+                .atMost(COPY_LIMIT)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> {
+                    assertThat(SharedObjects.listed(sites.secondary()))
+                            .isEqualTo(SharedObjects.listed(sites.primary()));
+                    originals.set(SharedObjects.whole(sites.primary()));
+                    assertThat(SharedObjects.whole(sites.secondary())).isEqualTo(originals.get());
+                });
+        print("the copies are equal to their originals");
+        return originals.get();
+    }
+
+    private void print(String what) {
+        System.err.printf(Locale.ROOT, "%7.2f s  %s%n", (System.nanoTime() - began) / 1e9, what);
+    }
+
+    private void report(Result result) {
+        System.err.printf(Locale.ROOT, """
+            === two datacenters, seed %d ===
+            the line lost %.2f %% of its packets
+            %s
+            """, seed, result.lost() * 100, String.join("\n", violations));
+        result.checkResults().forEach(checkResult -> System.err.println(checkResult.report()));
+    }
+}

@@ -1,0 +1,122 @@
+package dev.praetor.interop.fault.cluster;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A simulated WAN link with latency and packet loss between two address ranges of a {@link Network}. {@code wideline.c}
+ * implements it as a network device on the router. Owned by the fault thread.
+ */
+final class WanLink implements Closeable {
+
+    /** The minimum one-way latency. */
+    static final Duration ONE_WAY = Duration.ofMillis(30);
+
+    private static final int LOST_OF_10000 = 150;
+    private static final String DEVICE = "wide";
+    private static final String READY = "ready\n";
+
+    /**
+     * Matches the device's line in {@code /proc/net/dev}: eight receive counters (traffic leaving the link), then eight
+     * transmit counters. The second counter in each group is the packet count.
+     */
+    private static final Pattern COUNTS =
+            Pattern.compile(DEVICE + ": *\\d+ +(?<out>\\d+)(?: +\\d+){6} +\\d+ +(?<in>\\d+)");
+
+    private final NamespaceHolder router;
+    private final Process process;
+
+    private WanLink(NamespaceHolder router, Process process) {
+        this.router = router;
+        this.process = process;
+    }
+
+    /** Compiles {@code wideline.c}. Returns empty if there is no C compiler. */
+    static Optional<Path> compile(Path directory) throws IOException {
+        return CCompiler.compile(directory, "wideline.c", "wideline");
+    }
+
+    /**
+     * Returns the reason this machine cannot create a link, or an empty string if it can. Assumes that it can create a
+     * network.
+     */
+    static String rejection(Path directory) throws IOException {
+        Optional<Path> program = compile(directory);
+        if (program.isEmpty()) {
+            return CCompiler.NO_COMPILER;
+        }
+        try (Network network = Network.create();
+                WanLink line = network.createWanLink(program.get(), 1, 2, 0)) {
+            line.packets();
+            return "";
+        } catch (IOException failure) {
+            return "network devices cannot be made here: " + failure.getMessage();
+        }
+    }
+
+    /** The number of packets that entered and left the link. */
+    record Packets(long in, long out) {}
+
+    /**
+     * Creates the link.
+     *
+     * @param program the compiled {@code wideline.c}
+     * @param one an address range, such as {@code 10.0.1.0/24}
+     * @param other the range at the other end
+     * @param seed the seed for packet loss
+     */
+    static WanLink lay(NamespaceHolder router, Path program, String one, String other, long seed) throws IOException {
+        List<String> command = List.of(
+                program.toString(),
+                DEVICE,
+                Long.toString(ONE_WAY.toNanos() / 1000),
+                Integer.toString(LOST_OF_10000),
+                Long.toUnsignedString(seed));
+        Process process = new ProcessBuilder(router.enter(command))
+                .redirectErrorStream(true)
+                .start();
+        WanLink line = new WanLink(router, process);
+        try {
+            String printed = new String(process.getInputStream().readNBytes(READY.length()), StandardCharsets.UTF_8);
+            if (!printed.equals(READY)) {
+                throw new IOException(
+                        printed + new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+            }
+            // Route packets that leave the device through the main table, or they would loop back into it.
+            router.run("sh", "-c", """
+                echo 0 >/proc/sys/net/ipv4/conf/all/rp_filter && echo 0 >/proc/sys/net/ipv4/conf/%1$s/rp_filter \
+                && ip link set %1$s up txqueuelen 4096 && ip route add default dev %1$s table 100 \
+                && ip rule add pref 200 iif %1$s lookup main \
+                && ip rule add pref 300 from %2$s to %3$s lookup 100 \
+                && ip rule add pref 300 from %3$s to %2$s lookup 100\
+                """.formatted(DEVICE, one, other));
+            return line;
+        } catch (IOException failure) {
+            line.close();
+            throw failure;
+        }
+    }
+
+    Packets packets() throws IOException {
+        String devices = router.run("cat", "/proc/net/dev");
+        Matcher counts = COUNTS.matcher(devices);
+        if (!counts.find()) {
+            throw new IOException("no device " + DEVICE + " in\n" + devices);
+        }
+        return new Packets(Long.parseLong(counts.group("in")), Long.parseLong(counts.group("out")));
+    }
+
+    @Override
+    public void close() throws IOException {
+        process.getOutputStream().close();
+        process.destroyForcibly();
+        Programs.waitFor(process);
+    }
+}

@@ -1,0 +1,36 @@
+package dev.praetor.interop.fault.workload;
+
+import dev.praetor.interop.fault.cluster.HttpConnection;
+import dev.praetor.interop.fault.cluster.ServerProcess;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/** A client's connections, one per server. Owned by the client's thread. */
+final class Connections implements AutoCloseable {
+
+    private final ClientRoute way;
+    private final Map<String, HttpConnection> open = new HashMap<>();
+
+    Connections(ClientRoute way) {
+        this.way = way;
+    }
+
+    /** Returns the connection to a random server. */
+    HttpConnection any(SplittableRandom random) {
+        return to(random.nextInt(way.requested().servers().size()));
+    }
+
+    /** Returns the connection to the server with this index, modulo the number of servers. */
+    HttpConnection to(int number) {
+        List<ServerProcess> servers = way.requested().servers();
+        ServerProcess server = servers.get(number % servers.size());
+        return open.computeIfAbsent(server.name(), _ -> way.requested().line(server, way.datacenter()));
+    }
+
+    @Override
+    public void close() {
+        open.values().forEach(HttpConnection::close);
+    }
+}

@@ -1,0 +1,113 @@
+package dev.praetor.interop.packages;
+
+import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.ExternalProgram;
+import dev.praetor.interop.agent.Prerequisites;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Provides what the package tests need from the host: root privileges, system tools and the built packages. */
+final class HostSystem {
+
+    private static final Duration LIMIT = Duration.ofMinutes(15);
+
+    private HostSystem() {}
+
+    /**
+     * Skips the test with a notice unless the file exists and the test runs as root with permission to mount in new
+     * namespaces.
+     */
+    static void require(String file) throws IOException, InterruptedException {
+        boolean able = "root".equals(System.getProperty("user.name"))
+                && new ProcessBuilder("unshare", "-mnpf", "mount", "-t", "proc", "proc", "/proc")
+                                .start()
+                                .waitFor()
+                        == 0;
+        require(able, "root with permission to mount");
+        Prerequisites.requireInstalled(Files.exists(Path.of(file)), file);
+    }
+
+    /** Skips the test with a notice if a prerequisite is missing. */
+    static void require(boolean present, String what) {
+        Prerequisites.assume(present, "this test needs " + what);
+    }
+
+    /**
+     * Bootstraps a fresh Debian system in a directory. Skips the test with a notice if Debian's packages are
+     * unavailable.
+     */
+    static Path debian(Path directory, String release) {
+        Path root = directory.resolve("system");
+        download(directory, Stream.of("debootstrap", "--variant=minbase", release, root.toString()));
+        return root;
+    }
+
+    /** Unpacks Debian packages into a directory. Skips the test with a notice if they are unavailable. */
+    static Path debianFiles(Path directory, String architecture, String... packages) {
+        Path root = directory.resolve("system");
+        Path script = Executable.root().resolve("build/packages/src/main/build/debian-files.sh");
+        download(
+                directory,
+                Stream.concat(Stream.of(script.toString(), architecture, root.toString()), Stream.of(packages)));
+        return root;
+    }
+
+    private static void download(Path directory, Stream<String> command) {
+        ExternalProgram.Ended ended = end(directory, command);
+        require(ended.status() == 0, "Debian's packages; " + ended.command() + " printed " + ended.printed());
+    }
+
+    /** Returns the file in {@code build/packages/target} with the given suffix. */
+    static Path created(String end) throws IOException {
+        return find(end).orElseThrow(() -> new AssertionError("no file *" + end + " in build/packages/target"));
+    }
+
+    /**
+     * Like {@link #created}, but skips the test if the file is missing. The build creates these files only if Debian's
+     * packages are available.
+     */
+    static Path builtOnDebian(String end) throws IOException {
+        Optional<Path> file = find(end);
+        require(file.isPresent(), "build/packages/target/*" + end);
+        return file.orElseThrow();
+    }
+
+    private static Optional<Path> find(String end) throws IOException {
+        try (Stream<Path> files = Files.list(Executable.root().resolve("build/packages/target"))) {
+            return files.filter(file -> file.toString().endsWith(end)).findFirst();
+        }
+    }
+
+    /** Runs a script from the test resources in temporary mount, network and PID namespaces. */
+    static String inside(String script, Path directory, Path... arguments) throws URISyntaxException {
+        Stream<String> command =
+                Stream.of("unshare", "-mnpf", "sh", script(script).toString());
+        return end(directory, Stream.concat(command, Stream.of(arguments).map(Path::toString)))
+                .succeeded();
+    }
+
+    /** Like {@link #inside}, but runs the script in the system at {@code root}. */
+    static String within(Path root, String script, Path directory) throws URISyntaxException {
+        return inside("enter.sh", directory, root, script(script));
+    }
+
+    private static Path script(String name) throws URISyntaxException {
+        return Path.of(Objects.requireNonNull(HostSystem.class.getResource("/packages/" + name))
+                .toURI());
+    }
+
+    static String run(Path directory, String... command) {
+        return end(directory, Stream.of(command)).succeeded();
+    }
+
+    private static ExternalProgram.Ended end(Path directory, Stream<String> command) {
+        return ExternalProgram.end(LIMIT, directory, Map.of(), command.toList());
+    }
+}

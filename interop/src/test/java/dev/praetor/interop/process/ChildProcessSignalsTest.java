@@ -1,0 +1,110 @@
+package dev.praetor.interop.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.TestAgent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks that the agent and CLI commands survive whatever their child processes do with signals and terminals. */
+@Tag("slow")
+final class ChildProcessSignalsTest {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    @TempDir
+    private static Path directory;
+
+    private static TestAgent agent;
+
+    @BeforeAll
+    static void startAgent() {
+        agent = TestAgent.start(directory, List.of("-dev", "-enable-script-checks"));
+    }
+
+    @AfterAll
+    static void stopAgent() {
+        agent.close();
+    }
+
+    /** Starts a command without a terminal, as a service manager would. */
+    private static Process begin(Path output, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of("setsid", Executable.path()));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+        builder.environment().putAll(agent.environment());
+        return builder.start();
+    }
+
+    private static void signal(String name, Process process) throws IOException, InterruptedException {
+        int status = new ProcessBuilder("/bin/sh", "-c", "kill -" + name + " " + process.pid())
+                .start()
+                .waitFor();
+        assertThat(status).isZero();
+    }
+
+    @Test
+    void agentOutlivesAScriptThatSignalsItsGroup() {
+        agent.put("/v1/agent/check/register", """
+            {"ID": "zero", "Name": "zero", "Interval": "1s", "Args": ["sh", "-c", "echo all; kill 0; sleep 60"]}\
+            """);
+        await().atMost(TIMEOUT)
+                .until(() -> agent.get("/v1/agent/checks").body().contains("\"Output\": \"all\\n\"")
+                        || agent.get("/v1/agent/checks").body().contains("\"Output\":\"all\\n\""));
+        assertThat(agent.process().isAlive()).isTrue();
+    }
+
+    @Test
+    void lockForwardsSignals() throws Exception {
+        Path output = directory.resolve("lock");
+        Process lock = begin(
+                output,
+                "lock",
+                "signals",
+                "trap 'echo again' USR1; trap 'echo bye; exit 0' TERM; echo ready; while :; do sleep 0.1; done");
+        await().atMost(TIMEOUT).until(() -> Files.readString(output).contains("ready"));
+        signal("USR1", lock);
+        await().atMost(TIMEOUT).until(() -> Files.readString(output).contains("again"));
+        assertThat(lock.isAlive()).isTrue();
+        signal("TERM", lock);
+        assertThat(lock.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(Files.readString(output)).contains("bye");
+        assertThat(agent.get("/v1/kv/signals?keys").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void lockOutlivesAProgramThatSignalsItsGroup() throws Exception {
+        Path output = directory.resolve("zero");
+        Process lock = begin(output, "lock", "-verbose", "zero", "kill 0; sleep 60");
+        assertThat(lock.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(Files.readString(output)).contains("signal: terminated", "Cleanup succeeded\n");
+    }
+
+    @Test
+    void watchForwardsSignals() throws Exception {
+        Path output = directory.resolve("watch");
+        Process watch = begin(
+                output,
+                "watch",
+                "-type=nodes",
+                "trap 'echo bye; exit 0' TERM; echo ready; while :; do sleep 0.1; done");
+        await().atMost(TIMEOUT).until(() -> Files.readString(output).contains("ready"));
+        signal("TERM", watch);
+        assertThat(watch.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(watch.exitValue()).isZero();
+        await().atMost(TIMEOUT).until(() -> Files.readString(output).contains("bye"));
+    }
+}

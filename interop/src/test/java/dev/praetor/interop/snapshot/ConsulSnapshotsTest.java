@@ -1,0 +1,85 @@
+package dev.praetor.interop.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.interop.agent.TestAgent;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Restores snapshots from Consul 1.21.4 and 1.10.11 and checks that all implemented endpoints respond as Consul did.
+ */
+final class ConsulSnapshotsTest {
+
+    /** This endpoint returns 200, but the service mesh behind it is not implemented. */
+    private static final String LATER = "/v1/catalog/gateway-services/";
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void devAgentMatchesConsul() {
+        try (TestAgent agent = TestAgent.dev(directory)) {
+            respondsAsRecorded(agent);
+        }
+    }
+
+    @Test
+    void durableServerMatchesConsulAcrossAKill() {
+        try (TestAgent agent = TestAgent.durable(directory)) {
+            respondsAsRecorded(agent);
+            agent.kill();
+        }
+        try (TestAgent again = TestAgent.durable(directory)) {
+            assertThat(again.get("/v1/kv/?keys").body()).contains("app/plain");
+            compare(again, expectedOf1214(), List.of("/v1/kv/?recurse", "/v1/session/list", "/v1/coordinate/nodes"));
+        }
+    }
+
+    private static void respondsAsRecorded(TestAgent agent) {
+        Map<String, @Nullable Object> old = Snapshots.responses("full-1.10.11.restored-by-1.21.4.json");
+        restores(agent, "full-1.10.11.snap");
+        assertThat(compare(agent, old, new ArrayList<>(old.keySet()))).isGreaterThanOrEqualTo(25);
+        Map<String, @Nullable Object> expected = expectedOf1214();
+        restores(agent, "full-1.21.4.snap");
+        assertThat(compare(agent, expected, new ArrayList<>(expected.keySet()))).isGreaterThanOrEqualTo(32);
+    }
+
+    /**
+     * Returns the responses recorded before the save, adjusted for the changes that a restore also causes in Consul.
+     */
+    private static Map<String, @Nullable Object> expectedOf1214() {
+        Map<String, @Nullable Object> expected = Snapshots.responses("full-1.21.4.expected.json");
+        expected.putAll(Snapshots.responses("full-1.21.4.differs-after-restore.json"));
+        // The leader republishes its datacenter's gateways, because Consul's snapshots omit node locality.
+        expected.remove("/v1/internal/federation-states");
+        return expected;
+    }
+
+    private static void restores(TestAgent agent, String archive) {
+        Snapshots.Answer response = Snapshots.restore(agent.url(), Snapshots.recorded(archive));
+        assertThat(response.status()).as(response.text()).isEqualTo(200);
+        assertThat(response.body()).isEmpty();
+    }
+
+    /** Compares the paths that the agent serves and returns how many were compared. */
+    private static int compare(TestAgent agent, Map<String, @Nullable Object> expected, List<String> paths) {
+        int compared = 0;
+        for (String path : paths) {
+            Snapshots.Answer response = Snapshots.get(agent.url(), path);
+            if (response.status() != 200 || path.startsWith(LATER)) {
+                continue;
+            }
+            assertThat(Snapshots.settled(path, Snapshots.json(response.body())))
+                    .as(path)
+                    .isEqualTo(Snapshots.settled(path, expected.get(path)));
+            compared++;
+        }
+        return compared;
+    }
+}

@@ -1,0 +1,31 @@
+package dev.praetor.interop.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.interop.agent.DefaultDenyAgents;
+import dev.praetor.interop.agent.TestAgent;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks that the ACL tokens in a Consul snapshot are enforced as soon as it is restored. */
+final class RestoredAclsTest {
+
+    /** The management token of the cluster that the snapshot came from. */
+    private static final String THEIRS = "?token=11111111-1111-1111-1111-111111111111";
+
+    @Test
+    void restoredTokensApplyImmediately(@TempDir Path directory) {
+        try (TestAgent agent = DefaultDenyAgents.server(directory)) {
+            assertThat(agent.get("/v1/kv/app/plain" + THEIRS).statusCode()).isEqualTo(403);
+
+            Snapshots.Answer restored =
+                    Snapshots.restore(agent.url(), DefaultDenyAgents.AS_ROOT, Snapshots.recorded("full-1.21.4.snap"));
+            assertThat(restored.status()).as(restored.text()).isEqualTo(200);
+
+            assertThat(agent.get("/v1/kv/app/plain" + THEIRS).statusCode()).isEqualTo(200);
+            assertThat(agent.get("/v1/kv/app/plain").statusCode()).isEqualTo(403);
+            assertThat(agent.get("/v1/acl/tokens" + THEIRS).body()).contains("11111111-1111-1111-1111-111111111111");
+        }
+    }
+}

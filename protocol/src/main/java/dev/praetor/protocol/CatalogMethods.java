@@ -1,0 +1,158 @@
+package dev.praetor.protocol;
+
+import static dev.praetor.model.acl.rule.Access.WRITE;
+import static dev.praetor.model.acl.rule.Resource.NODE;
+import static dev.praetor.model.acl.rule.Resource.SERVICE;
+import static dev.praetor.protocol.PermissionRule.check;
+import static dev.praetor.protocol.PermissionRule.filter;
+
+import dev.praetor.model.catalog.IndexedNodeServiceList;
+import dev.praetor.model.catalog.IndexedNodeServiceListCodec;
+import dev.praetor.model.catalog.IndexedNodeServices;
+import dev.praetor.model.catalog.IndexedNodeServicesCodec;
+import dev.praetor.model.catalog.IndexedNodes;
+import dev.praetor.model.catalog.IndexedNodesCodec;
+import dev.praetor.model.catalog.IndexedServiceNodes;
+import dev.praetor.model.catalog.IndexedServiceNodesCodec;
+import dev.praetor.model.catalog.IndexedServices;
+import dev.praetor.model.catalog.IndexedServicesCodec;
+import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.catalog.RegisterRequestCodec;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.removal.RemovalDoneRequest;
+import dev.praetor.model.removal.RemovalDoneRequestCodec;
+import dev.praetor.model.removal.RemoveReply;
+import dev.praetor.model.removal.RemoveReplyCodec;
+import dev.praetor.model.removal.RemoveRequest;
+import dev.praetor.model.removal.RemoveRequestCodec;
+import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.model.request.DCSpecificRequestCodec;
+import dev.praetor.model.request.DatacentersRequest;
+import dev.praetor.model.request.DatacentersRequestCodec;
+import dev.praetor.model.request.DeregisterRequest;
+import dev.praetor.model.request.DeregisterRequestCodec;
+import dev.praetor.model.request.NodeSpecificRequest;
+import dev.praetor.model.request.NodeSpecificRequestCodec;
+import dev.praetor.model.request.ServiceSpecificRequest;
+import dev.praetor.model.request.ServiceSpecificRequestCodec;
+import dev.praetor.model.wire.Codecs;
+import java.util.List;
+
+/** The {@code Catalog.*} RPC methods (wire-rpc.md section 5). */
+public final class CatalogMethods {
+
+    /** Registers a node, a service and checks. */
+    public static final Method<RegisterRequest, Nothing> REGISTER = new Method<>(
+            "Catalog.Register",
+            Feature.BASELINE,
+            PermissionRules.of(check(NODE, WRITE), check(SERVICE, WRITE)),
+            RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("catalog.register").withClientCounter("catalog_register"),
+            Routing.write(),
+            RegisterRequestCodec.INSTANCE,
+            new NothingCodec());
+
+    /** Removes a check, a service or a node. */
+    public static final Method<DeregisterRequest, Nothing> DEREGISTER = new Method<>(
+            "Catalog.Deregister",
+            Feature.BASELINE,
+            PermissionRules.of(check(NODE, WRITE), check(SERVICE, WRITE)),
+            RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("catalog.deregister").withClientCounter("catalog_deregister"),
+            Routing.write(),
+            DeregisterRequestCodec.INSTANCE,
+            new NothingCodec());
+
+    /** Permanently removes a service instance or node. A Praetor extension. */
+    public static final Method<RemoveRequest, RemoveReply> REMOVE = new Method<>(
+            "Catalog.Remove",
+            Feature.BASELINE,
+            PermissionRules.of(check(NODE, WRITE), check(SERVICE, WRITE)),
+            RateClass.WRITE,
+            MethodMetrics.NONE,
+            Routing.write(),
+            RemoveRequestCodec.INSTANCE,
+            RemoveReplyCodec.INSTANCE);
+
+    /** Confirms that an agent has processed a removal. A Praetor extension. */
+    public static final Method<RemovalDoneRequest, Nothing> REMOVAL_DONE = new Method<>(
+            "Catalog.RemovalDone",
+            Feature.BASELINE,
+            PermissionRules.of(check(NODE, WRITE)),
+            RateClass.WRITE,
+            MethodMetrics.NONE,
+            Routing.write(),
+            RemovalDoneRequestCodec.INSTANCE,
+            new NothingCodec());
+
+    /** Lists the known datacenters, nearest first. */
+    public static final Method<DatacentersRequest, List<String>> LIST_DATACENTERS = new Method<>(
+            "Catalog.ListDatacenters",
+            Feature.BASELINE,
+            PermissionRules.none(),
+            RateClass.READ,
+            MethodMetrics.NONE.withClientCounter("catalog_datacenters").withCacheType("catalog-datacenters"),
+            Routing.open(request -> ""),
+            DatacentersRequestCodec.INSTANCE,
+            Codecs.list(Codecs.STRING));
+
+    /** Lists all nodes. */
+    public static final Method<DCSpecificRequest, IndexedNodes> LIST_NODES = new Method<>(
+            "Catalog.ListNodes",
+            Feature.BASELINE,
+            PermissionRules.of(filter(NODE)),
+            RateClass.READ,
+            MethodMetrics.NONE.withClientCounter("catalog_nodes"),
+            Routing.read(),
+            DCSpecificRequestCodec.INSTANCE,
+            IndexedNodesCodec.INSTANCE);
+
+    /** Lists all services with their tags. */
+    public static final Method<DCSpecificRequest, IndexedServices> LIST_SERVICES = new Method<>(
+            "Catalog.ListServices",
+            Feature.BASELINE,
+            PermissionRules.of(filter(NODE), filter(SERVICE)),
+            RateClass.READ,
+            MethodMetrics.NONE.withClientCounter("catalog_services").withCacheType("catalog-list-services"),
+            Routing.read(),
+            DCSpecificRequestCodec.INSTANCE,
+            IndexedServicesCodec.INSTANCE);
+
+    /** Lists a service's instances with their nodes. */
+    public static final Method<ServiceSpecificRequest, IndexedServiceNodes> SERVICE_NODES = new Method<>(
+            "Catalog.ServiceNodes",
+            Feature.BASELINE,
+            PermissionRules.of(filter(NODE), filter(SERVICE)),
+            RateClass.READ,
+            MethodMetrics.NONE
+                    .withClientCounter("catalog_service_nodes")
+                    .withCacheType("catalog-services")
+                    .withServiceQueries("catalog"),
+            Routing.read(),
+            ServiceSpecificRequestCodec.INSTANCE,
+            IndexedServiceNodesCodec.INSTANCE);
+
+    /** Reads a node with its services, keyed by ID. */
+    public static final Method<NodeSpecificRequest, IndexedNodeServices> NODE_SERVICES = new Method<>(
+            "Catalog.NodeServices",
+            Feature.BASELINE,
+            PermissionRules.of(filter(NODE), filter(SERVICE)),
+            RateClass.READ,
+            MethodMetrics.NONE.withClientCounter("catalog_node_services"),
+            Routing.read(),
+            NodeSpecificRequestCodec.INSTANCE,
+            IndexedNodeServicesCodec.INSTANCE);
+
+    /** Reads a node with its services as a list. */
+    public static final Method<NodeSpecificRequest, IndexedNodeServiceList> NODE_SERVICE_LIST = new Method<>(
+            "Catalog.NodeServiceList",
+            Feature.BASELINE,
+            PermissionRules.of(filter(NODE), filter(SERVICE)),
+            RateClass.READ,
+            MethodMetrics.NONE.withClientCounter("catalog_node_service_list"),
+            Routing.read(),
+            NodeSpecificRequestCodec.INSTANCE,
+            IndexedNodeServiceListCodec.INSTANCE);
+
+    private CatalogMethods() {}
+}

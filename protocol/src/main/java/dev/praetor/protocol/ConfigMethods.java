@@ -1,0 +1,100 @@
+package dev.praetor.protocol;
+
+import static dev.praetor.model.acl.rule.Access.READ;
+import static dev.praetor.model.acl.rule.Access.WRITE;
+import static dev.praetor.model.acl.rule.Resource.INTENTION;
+import static dev.praetor.model.acl.rule.Resource.MESH;
+import static dev.praetor.model.acl.rule.Resource.SERVICE;
+import static dev.praetor.protocol.PermissionRule.check;
+import static dev.praetor.protocol.PermissionRule.filter;
+
+import dev.praetor.model.config.ConfigEntryDeleteResponse;
+import dev.praetor.model.config.ConfigEntryDeleteResponseCodec;
+import dev.praetor.model.config.ConfigEntryListAllRequest;
+import dev.praetor.model.config.ConfigEntryListAllRequestCodec;
+import dev.praetor.model.config.ConfigEntryQuery;
+import dev.praetor.model.config.ConfigEntryQueryCodec;
+import dev.praetor.model.config.ConfigEntryRequest;
+import dev.praetor.model.config.ConfigEntryRequestCodec;
+import dev.praetor.model.config.ConfigEntryResponse;
+import dev.praetor.model.config.EntryKind;
+import dev.praetor.model.config.EntryResponseCodecs;
+import dev.praetor.model.config.IndexedConfigEntries;
+import dev.praetor.model.config.IndexedConfigEntriesCodec;
+import dev.praetor.model.config.IndexedGenericConfigEntries;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.wire.Codecs;
+
+/** The config entry RPC methods (wire-rpc.md section 5). */
+public final class ConfigMethods {
+
+    /** Writes an entry and returns whether it was written. */
+    public static final Method<ConfigEntryRequest, Boolean> APPLY = new Method<>(
+            "ConfigEntry.Apply",
+            Feature.BASELINE,
+            PermissionRules.of(
+                    check(SERVICE, READ), check(SERVICE, WRITE), check(INTENTION, WRITE), check(MESH, WRITE)),
+            RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("config_entry.apply"),
+            Routing.<ConfigEntryRequest>write()
+                    .onlyInPrimary(ConfigMethods::isReplicated, ConfigMethods::withDatacenter),
+            ConfigEntryRequestCodec.INSTANCE,
+            Codecs.BOOL);
+
+    /** Deletes an entry. */
+    public static final Method<ConfigEntryRequest, ConfigEntryDeleteResponse> DELETE = new Method<>(
+            "ConfigEntry.Delete",
+            Feature.BASELINE,
+            PermissionRules.of(
+                    check(SERVICE, READ), check(SERVICE, WRITE), check(INTENTION, WRITE), check(MESH, WRITE)),
+            RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("config_entry.delete"),
+            Routing.<ConfigEntryRequest>write()
+                    .onlyInPrimary(ConfigMethods::isReplicated, ConfigMethods::withDatacenter),
+            ConfigEntryRequestCodec.INSTANCE,
+            ConfigEntryDeleteResponseCodec.INSTANCE);
+
+    /** Reads an entry. */
+    public static final Method<ConfigEntryQuery, ConfigEntryResponse> GET = new Method<>(
+            "ConfigEntry.Get",
+            Feature.BASELINE,
+            PermissionRules.of(check(SERVICE, READ), check(INTENTION, READ), check(MESH, READ)),
+            RateClass.READ,
+            MethodMetrics.NONE.withTimer("config_entry.get"),
+            Routing.read(),
+            ConfigEntryQueryCodec.INSTANCE,
+            EntryResponseCodecs.ONE);
+
+    /** Lists the entries of one kind, or of all kinds. */
+    public static final Method<ConfigEntryQuery, IndexedConfigEntries> LIST = new Method<>(
+            "ConfigEntry.List",
+            Feature.BASELINE,
+            PermissionRules.of(filter(SERVICE), filter(INTENTION), filter(MESH)),
+            RateClass.READ,
+            MethodMetrics.NONE.withTimer("config_entry.list"),
+            Routing.read(),
+            ConfigEntryQueryCodec.INSTANCE,
+            IndexedConfigEntriesCodec.INSTANCE);
+
+    /** Lists the entries of several kinds. */
+    public static final Method<ConfigEntryListAllRequest, IndexedGenericConfigEntries> LIST_ALL = new Method<>(
+            "ConfigEntry.ListAll",
+            Feature.BASELINE,
+            PermissionRules.of(filter(SERVICE), filter(INTENTION), filter(MESH)),
+            RateClass.READ,
+            MethodMetrics.NONE.withTimer("config_entry.listAll"),
+            Routing.read(),
+            ConfigEntryListAllRequestCodec.INSTANCE,
+            EntryResponseCodecs.SEVERAL_KINDS);
+
+    private ConfigMethods() {}
+
+    /** Entries are written in the primary datacenter, except exported services, which are local to each datacenter. */
+    private static boolean isReplicated(ConfigEntryRequest request, boolean accessControl, boolean tokens) {
+        return request.entry() == null || !request.entry().kind().equals(EntryKind.EXPORTED_SERVICES.text());
+    }
+
+    private static ConfigEntryRequest withDatacenter(ConfigEntryRequest request, String datacenter) {
+        return new ConfigEntryRequest(datacenter, request.op(), request.entry(), request.writeRequest());
+    }
+}

@@ -1,0 +1,37 @@
+package dev.praetor.protocol;
+
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.SupportedFeatures;
+import dev.praetor.model.feature.SupportedFeaturesCodec;
+import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.model.request.DCSpecificRequestCodec;
+import dev.praetor.model.wire.Codecs;
+import java.util.List;
+
+/** The RPC methods of the feature gate. They need no token. */
+public final class FeatureMethods {
+
+    /** Lists the features that every server supports, sorted by name. */
+    public static final Method<DCSpecificRequest, List<String>> LIST = new Method<>(
+            "Praetor.Features",
+            Feature.BASELINE,
+            PermissionRules.none(),
+            RateClass.READ,
+            MethodMetrics.NONE,
+            Routing.openRead(),
+            DCSpecificRequestCodec.INSTANCE,
+            Codecs.list(Codecs.STRING));
+
+    /** Returns the features that the receiving server supports. */
+    public static final Method<DCSpecificRequest, SupportedFeatures> SUPPORTED = new Method<>(
+            "Praetor.SupportedFeatures",
+            Feature.BASELINE,
+            PermissionRules.none(),
+            RateClass.EXEMPT,
+            MethodMetrics.NONE,
+            Routing.open(_ -> ""),
+            DCSpecificRequestCodec.INSTANCE,
+            SupportedFeaturesCodec.INSTANCE);
+
+    private FeatureMethods() {}
+}

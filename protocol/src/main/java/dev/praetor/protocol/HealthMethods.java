@@ -1,0 +1,69 @@
+package dev.praetor.protocol;
+
+import static dev.praetor.model.acl.rule.Access.READ;
+import static dev.praetor.model.acl.rule.Resource.NODE;
+import static dev.praetor.model.acl.rule.Resource.SERVICE;
+import static dev.praetor.protocol.PermissionRule.check;
+import static dev.praetor.protocol.PermissionRule.filter;
+
+import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.catalog.IndexedCheckServiceNodesCodec;
+import dev.praetor.model.catalog.IndexedHealthChecks;
+import dev.praetor.model.catalog.IndexedHealthChecksCodec;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.request.ChecksInStateRequest;
+import dev.praetor.model.request.ChecksInStateRequestCodec;
+import dev.praetor.model.request.NodeSpecificRequest;
+import dev.praetor.model.request.NodeSpecificRequestCodec;
+import dev.praetor.model.request.ServiceSpecificRequest;
+import dev.praetor.model.request.ServiceSpecificRequestCodec;
+
+/** The {@code Health.*} RPC methods (wire-rpc.md section 5). */
+public final class HealthMethods {
+
+    /** Lists a service's instances with their nodes and checks. */
+    public static final Method<ServiceSpecificRequest, IndexedCheckServiceNodes> SERVICE_NODES = new Method<>(
+            "Health.ServiceNodes",
+            Feature.BASELINE,
+            PermissionRules.of(check(SERVICE, READ), filter(NODE), filter(SERVICE)),
+            RateClass.READ,
+            MethodMetrics.NONE.withCacheType("health-services").withServiceQueries("health"),
+            Routing.read(),
+            ServiceSpecificRequestCodec.INSTANCE,
+            IndexedCheckServiceNodesCodec.INSTANCE);
+
+    /** Lists a service's checks. */
+    public static final Method<ServiceSpecificRequest, IndexedHealthChecks> SERVICE_CHECKS = new Method<>(
+            "Health.ServiceChecks",
+            Feature.BASELINE,
+            PermissionRules.of(filter(NODE), filter(SERVICE)),
+            RateClass.READ,
+            MethodMetrics.NONE,
+            Routing.read(),
+            ServiceSpecificRequestCodec.INSTANCE,
+            IndexedHealthChecksCodec.INSTANCE);
+
+    /** Lists the checks of a node and its services. */
+    public static final Method<NodeSpecificRequest, IndexedHealthChecks> NODE_CHECKS = new Method<>(
+            "Health.NodeChecks",
+            Feature.BASELINE,
+            PermissionRules.of(filter(NODE), filter(SERVICE)),
+            RateClass.READ,
+            MethodMetrics.NONE,
+            Routing.read(),
+            NodeSpecificRequestCodec.INSTANCE,
+            IndexedHealthChecksCodec.INSTANCE);
+
+    /** Lists the checks in a given state. */
+    public static final Method<ChecksInStateRequest, IndexedHealthChecks> CHECKS_IN_STATE = new Method<>(
+            "Health.ChecksInState",
+            Feature.BASELINE,
+            PermissionRules.of(filter(NODE), filter(SERVICE)),
+            RateClass.READ,
+            MethodMetrics.NONE,
+            Routing.read(),
+            ChecksInStateRequestCodec.INSTANCE,
+            IndexedHealthChecksCodec.INSTANCE);
+
+    private HealthMethods() {}
+}

@@ -1,0 +1,74 @@
+package dev.praetor.protocol;
+
+import static dev.praetor.model.acl.rule.Access.READ;
+import static dev.praetor.model.acl.rule.Access.WRITE;
+import static dev.praetor.model.acl.rule.Resource.KEY;
+import static dev.praetor.protocol.PermissionRule.check;
+import static dev.praetor.protocol.PermissionRule.filter;
+import static dev.praetor.protocol.PermissionRule.requireOnKey;
+
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.kv.IndexedDirEntries;
+import dev.praetor.model.kv.IndexedDirEntriesCodec;
+import dev.praetor.model.kv.IndexedKeyList;
+import dev.praetor.model.kv.IndexedKeyListCodec;
+import dev.praetor.model.kv.KVSRequest;
+import dev.praetor.model.kv.KVSRequestCodec;
+import dev.praetor.model.request.KeyListRequest;
+import dev.praetor.model.request.KeyListRequestCodec;
+import dev.praetor.model.request.KeyRequest;
+import dev.praetor.model.request.KeyRequestCodec;
+import dev.praetor.model.wire.Codecs;
+
+/** The {@code KVS.*} RPC methods (wire-rpc.md section 5). */
+public final class KvMethods {
+
+    /**
+     * Writes a key. Returns whether a cas, delete-cas, lock or unlock succeeded; a plain set or delete returns false.
+     */
+    public static final Method<KVSRequest, Boolean> APPLY = new Method<>(
+            "KVS.Apply",
+            Feature.BASELINE,
+            PermissionRules.of(check(KEY, WRITE)),
+            RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("kvs.apply"),
+            Routing.write(),
+            KVSRequestCodec.INSTANCE,
+            Codecs.BOOL);
+
+    /** Reads one key. Returns no entries if it does not exist. */
+    public static final Method<KeyRequest, IndexedDirEntries> GET = new Method<>(
+            "KVS.Get",
+            Feature.BASELINE,
+            PermissionRules.of(requireOnKey(READ, KeyRequest::key)),
+            RateClass.READ,
+            MethodMetrics.NONE,
+            Routing.read(),
+            KeyRequestCodec.INSTANCE,
+            IndexedDirEntriesCodec.INSTANCE);
+
+    /** Lists all entries under a prefix. */
+    public static final Method<KeyRequest, IndexedDirEntries> LIST = new Method<>(
+            "KVS.List",
+            Feature.BASELINE,
+            PermissionRules.of(check(KEY, Access.LIST), filter(KEY)),
+            RateClass.READ,
+            MethodMetrics.NONE,
+            Routing.read(),
+            KeyRequestCodec.INSTANCE,
+            IndexedDirEntriesCodec.INSTANCE);
+
+    /** Lists key names, grouped by a separator. */
+    public static final Method<KeyListRequest, IndexedKeyList> LIST_KEYS = new Method<>(
+            "KVS.ListKeys",
+            Feature.BASELINE,
+            PermissionRules.of(check(KEY, Access.LIST), filter(KEY)),
+            RateClass.READ,
+            MethodMetrics.NONE,
+            Routing.read(),
+            KeyListRequestCodec.INSTANCE,
+            IndexedKeyListCodec.INSTANCE);
+
+    private KvMethods() {}
+}

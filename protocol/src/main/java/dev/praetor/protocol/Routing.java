@@ -1,0 +1,142 @@
+package dev.praetor.protocol;
+
+import dev.praetor.model.request.AddressedRead;
+import dev.praetor.model.request.AddressedWrite;
+import dev.praetor.model.request.QueryOptions;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes which server may handle a method's requests (semantics.md 1.1, wire-rpc.md 4.1) and which token authorizes
+ * them.
+ *
+ * @param kind which server may handle a request
+ * @param datacenter extracts the target datacenter; empty means the local one
+ * @param options extracts a read's query options; {@code null} for methods without consistency modes
+ * @param token extracts the token, which is carried only in the request; {@code null} for methods that need none
+ * @param primary selects requests that always go to the primary datacenter; {@code null} if there are none
+ */
+public record Routing<Q>(
+        Kind kind,
+        Function<? super Q, String> datacenter,
+        @Nullable Function<? super Q, QueryOptions> options,
+        @Nullable Function<? super Q, String> token,
+        @Nullable PrimaryForwarding<Q> primary) {
+
+    private Routing(
+            Kind kind,
+            Function<? super Q, String> datacenter,
+            @Nullable Function<? super Q, QueryOptions> options,
+            @Nullable Function<? super Q, String> token) {
+        this(kind, datacenter, options, token, null);
+    }
+
+    /** Which server may handle a request. */
+    public enum Kind {
+        /** The leader or, if the request allows stale data, any server that has ever seen a leader. */
+        LEADER,
+        /** The server that received the request, whether or not there is a leader. */
+        THIS_SERVER
+    }
+
+    /** A write, which only the leader handles. */
+    public static <Q extends AddressedWrite> Routing<Q> write() {
+        return new Routing<>(
+                Kind.LEADER,
+                AddressedWrite::datacenter,
+                null,
+                request -> request.writeRequest().token());
+    }
+
+    /** A write with custom accessors for its datacenter and token. */
+    public static <Q> Routing<Q> write(Function<? super Q, String> datacenter, Function<? super Q, String> token) {
+        return new Routing<>(Kind.LEADER, datacenter, null, token);
+    }
+
+    /** A request that is shaped like a read but has side effects, so only the leader handles it. */
+    public static <Q extends AddressedRead> Routing<Q> sideEffectRead() {
+        return new Routing<>(Kind.LEADER, AddressedRead::datacenter, null, Routing::tokenOf);
+    }
+
+    /** A write that needs no permissions because it carries its own credentials. */
+    public static <Q> Routing<Q> openWrite(Function<? super Q, String> datacenter) {
+        return new Routing<>(Kind.LEADER, datacenter, null, null);
+    }
+
+    /** A read with a consistency mode. */
+    public static <Q extends AddressedRead> Routing<Q> read() {
+        return new Routing<>(Kind.LEADER, AddressedRead::datacenter, AddressedRead::options, Routing::tokenOf);
+    }
+
+    /** A read with custom accessors for its datacenter and options. */
+    public static <Q> Routing<Q> read(
+            Function<? super Q, String> datacenter, Function<? super Q, QueryOptions> options) {
+        return new Routing<>(
+                Kind.LEADER,
+                datacenter,
+                options,
+                request -> options.apply(request).token());
+    }
+
+    /**
+     * A read with a consistency mode that needs no permissions, because its result is public or the method checks the
+     * token itself.
+     */
+    public static <Q extends AddressedRead> Routing<Q> openRead() {
+        return new Routing<>(Kind.LEADER, AddressedRead::datacenter, AddressedRead::options, null);
+    }
+
+    /** A request that the receiving server handles immediately from its local state. */
+    public static <Q extends AddressedRead> Routing<Q> local() {
+        return new Routing<>(Kind.THIS_SERVER, AddressedRead::datacenter, null, Routing::tokenOf);
+    }
+
+    /** Like {@link #local}, but needs no token. */
+    public static <Q> Routing<Q> open(Function<? super Q, String> datacenter) {
+        return new Routing<>(Kind.THIS_SERVER, datacenter, null, null);
+    }
+
+    private static String tokenOf(AddressedRead request) {
+        return request.options().token();
+    }
+
+    /** Returns a copy that extracts the token differently. */
+    Routing<Q> withToken(Function<? super Q, String> otherToken) {
+        return new Routing<>(kind, datacenter, options, otherToken, primary);
+    }
+
+    /**
+     * Returns a copy that sends matching requests to the primary datacenter.
+     *
+     * @param moved copies a request with a different datacenter
+     */
+    public Routing<Q> inPrimary(
+            PrimaryForwarding.Condition<? super Q> condition, BiFunction<? super Q, String, Q> moved) {
+        return new Routing<>(kind, datacenter, options, token, new PrimaryForwarding<>(condition, moved, false));
+    }
+
+    /**
+     * Like {@link #inPrimary}, but the primary also handles requests that it receives directly and that name another
+     * datacenter.
+     */
+    public Routing<Q> onlyInPrimary(
+            PrimaryForwarding.Condition<? super Q> condition, BiFunction<? super Q, String, Q> moved) {
+        return new Routing<>(kind, datacenter, options, token, new PrimaryForwarding<>(condition, moved, true));
+    }
+
+    /** Returns the query options of a read, or {@code null} for other requests. */
+    public @Nullable QueryOptions optionsOf(Q request) {
+        return options == null ? null : options.apply(request);
+    }
+
+    /** Returns whether any server's state can satisfy the request. */
+    public boolean acceptsStale(Q request) {
+        return options != null && options.apply(request).allowStale();
+    }
+
+    /** Returns whether the request is served from local state without a leadership check that could fail midway. */
+    public boolean readsLocalState(Q request) {
+        return options != null && !options.apply(request).requireConsistent();
+    }
+}

@@ -1,8 +1,0 @@
-package dev.praetor.server.auth;
-
-/** A long-running operation that rechecks its token's permissions when they may have changed. */
-interface Guarded {
-
-    /** Called after tokens, policies or roles change, on the threads that evaluate watches. */
-    void look();
-}

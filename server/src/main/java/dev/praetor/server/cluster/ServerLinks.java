@@ -1,0 +1,50 @@
+package dev.praetor.server.cluster;
+
+import dev.praetor.consensus.jraft.rpc.RaftTransport;
+import dev.praetor.rpc.CallClient;
+import dev.praetor.rpc.CallFailedException;
+import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.SnapshotExchange;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A server's connections to the other servers in its datacenter. Thread-safe.
+ *
+ * @param calls sends RPCs to their server ports
+ * @param snapshots opens snapshot connections to their server ports
+ * @param servers resolves their addresses
+ * @param raft the Raft transport; {@code null} for a server with an in-memory log, which has no peers
+ */
+public record ServerLinks(
+        CallClient calls,
+        SnapshotDialer snapshots,
+        Directory servers,
+        @Nullable RaftTransport raft) {
+
+    /** Resolves server addresses. */
+    @FunctionalInterface
+    public interface Directory {
+
+        /** Returns the server with the given node ID, or {@code null} if it is unknown. */
+        @Nullable
+        ServerAddress server(String nodeId);
+    }
+
+    /** Opens snapshot connections. */
+    @FunctionalInterface
+    public interface SnapshotDialer {
+
+        /**
+         * Opens a connection. Blocks.
+         *
+         * @throws CallFailedException if connecting fails, in which case nothing was sent
+         */
+        SnapshotExchange open(ServerAddress server) throws CallFailedException;
+    }
+
+    /** Returns a Raft peer's {@code ip:port}, or an empty string if it is unknown. */
+    public String address(String nodeId) {
+        ServerAddress server = servers.server(nodeId);
+        return server == null ? "" : server.hostAndPort();
+    }
+}

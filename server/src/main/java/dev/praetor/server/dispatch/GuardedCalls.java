@@ -1,0 +1,137 @@
+package dev.praetor.server.dispatch;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.TryAgainException;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.auth.TokenResolver;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls RPC methods with the caller's permissions. A blocking query picks up changes to its token's permissions, and
+ * fails when the token is no longer valid. Thread-safe.
+ */
+public final class GuardedCalls {
+
+    private static final String TOKEN_NOT_READY = "the token cannot be resolved yet";
+
+    private final TokenResolver tokens;
+    private final BooleanSupplier prepared;
+    private final Set<Guarded> waiting = ConcurrentHashMap.newKeySet();
+
+    /**
+     * @param prepared whether a leader has created the cluster's initial tokens, or the primary datacenter has been
+     *     queried for them. Until then, an unknown token may still appear.
+     */
+    public GuardedCalls(TokenResolver tokens, BooleanSupplier prepared) {
+        this.tokens = tokens;
+        this.prepared = prepared;
+    }
+
+    /**
+     * Resolves the permissions for a new request.
+     *
+     * @throws RpcException if the token does not exist
+     * @throws TryAgainException if the token may still appear
+     */
+    public Permissions initialPermissions(String token) {
+        try {
+            return tokens.of(token);
+        } catch (RpcException refused) {
+            throw prepared.getAsBoolean() ? refused : new TryAgainException(String.valueOf(refused.getMessage()));
+        }
+    }
+
+    /**
+     * Calls a method once with a token's permissions. Throws like {@link #initialPermissions} if the token may still appear.
+     */
+    public <Q, R> Reply<RpcResponse<R>> call(ServiceMethod<Q, R> service, Q request, String token) {
+        Reply<Permissions> requested = resolveAsync(token);
+        if (requested != null) {
+            return requested.then(permissions -> call(service, request, permissions));
+        }
+        Permissions permissions;
+        try {
+            permissions = initialPermissions(token);
+        } catch (RpcException refused) {
+            return Reply.failed(refused);
+        }
+        return call(service, request, permissions);
+    }
+
+    private @Nullable Reply<Permissions> resolveAsync(String token) {
+        Reply<Permissions> requested = tokens.resolveAsync(token);
+        if (requested != null && !prepared.getAsBoolean()) {
+            throw new TryAgainException(TOKEN_NOT_READY);
+        }
+        return requested;
+    }
+
+    /** Calls a method that requires no permissions. */
+    public <Q, R> Reply<RpcResponse<R>> callWithoutToken(ServiceMethod<Q, R> service, Q request) {
+        return call(service, request, Permissions.UNLIMITED);
+    }
+
+    static <Q, R> Reply<RpcResponse<R>> call(ServiceMethod<Q, R> service, Q request, Permissions permissions) {
+        try {
+            return service.call(request, permissions);
+        } catch (RpcException refused) {
+            return Reply.failed(refused);
+        }
+    }
+
+    /** Runs a query that may block. Throws like {@link #call}. */
+    @SuppressWarnings("ReferenceEquality") // OFF is a singleton
+    public <Q, R> Reply<RpcResponse<R>> blockingQuery(ServiceMethod<Q, R> service, Q request, String token) {
+        if (tokens == TokenResolver.OFF) {
+            return call(service, request, Permissions.UNLIMITED);
+        }
+        Reply<Permissions> requested = resolveAsync(token);
+        GuardedRead<Q, R> read = new GuardedRead<>(this, service, request, token);
+        return requested == null ? read.start() : requested.then(_ -> read.start());
+    }
+
+    /**
+     * Resolves a token's permissions for a long-running operation. Throws like {@link #initialPermissions}.
+     *
+     * @param end notified when the permissions change, possibly before this method returns
+     */
+    @SuppressWarnings("ReferenceEquality") // OFF is a singleton
+    public HeldPermissions hold(String token, HeldPermissions.EndListener end) {
+        HeldPermissions held = new HeldPermissions(this, token, initialPermissions(token), end);
+        if (tokens != TokenResolver.OFF) {
+            waiting.add(held);
+            // The permissions may have changed before the listener was registered.
+            held.recheck();
+        }
+        return held;
+    }
+
+    /** Rechecks the permissions of all blocking queries after tokens, policies or roles change. */
+    public void permissionsChanged() {
+        List.copyOf(waiting).forEach(Guarded::recheck);
+    }
+
+    /** Resolves a token again if that requires another server; {@code null} if {@link #permissions} is already current. */
+    @Nullable
+    Reply<Permissions> refresh(String token) {
+        return tokens.resolveAsync(token);
+    }
+
+    Permissions permissions(String token) {
+        return tokens.of(token);
+    }
+
+    void add(Guarded read) {
+        waiting.add(read);
+    }
+
+    void remove(Guarded read) {
+        waiting.remove(read);
+    }
+}

@@ -1,0 +1,166 @@
+package dev.praetor.server.dispatch;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.server.auth.Permissions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A blocking query that tracks its token's permissions. If they change, the query runs again with the new permissions
+ * and returns immediately, so a response never relies on revoked access. This object's lock guards its state and is not
+ * held during callbacks.
+ */
+final class GuardedRead<Q, R> implements Guarded {
+
+    private final GuardedCalls calls;
+    private final ServiceMethod<Q, R> service;
+    private final Q request;
+    private final String token;
+    private final PendingReply<RpcResponse<R>> result = new PendingReply<>(this::abandon);
+
+    /** The permissions of the current attempt; {@code null} before the first attempt and after the last. */
+    private @Nullable Permissions permissions;
+
+    private @Nullable Reply<RpcResponse<R>> running;
+    private boolean abandoned;
+
+    GuardedRead(GuardedCalls calls, ServiceMethod<Q, R> service, Q request, String token) {
+        this.calls = calls;
+        this.service = service;
+        this.request = request;
+        this.token = token;
+    }
+
+    Reply<RpcResponse<R>> start() {
+        Permissions first;
+        try {
+            first = calls.initialPermissions(token);
+        } catch (RpcException refused) {
+            return Reply.failed(refused);
+        }
+        calls.add(this);
+        read(first);
+        return result;
+    }
+
+    private void read(Permissions with) {
+        synchronized (this) {
+            if (abandoned) {
+                return;
+            }
+            permissions = with;
+        }
+        Reply<RpcResponse<R>> reply = GuardedCalls.call(service, request, with);
+        boolean stale;
+        synchronized (this) {
+            stale = !isCurrent(with);
+            if (!stale) {
+                running = reply;
+            }
+        }
+        if (stale) {
+            reply.cancel();
+            return;
+        }
+        reply.whenDone(outcome -> done(with, outcome));
+    }
+
+    /** Completes the query, unless the token's permissions have changed. */
+    private void done(Permissions with, Outcome<RpcResponse<R>> outcome) {
+        if (!take(with)) {
+            return;
+        }
+        Reply<Permissions> refreshed = outcome instanceof Outcome.Success<RpcResponse<R>> ? calls.refresh(token) : null;
+        if (refreshed == null) {
+            finish(with, outcome);
+        } else {
+            refreshed.whenDone(_ -> finish(with, outcome));
+        }
+    }
+
+    private void finish(Permissions with, Outcome<RpcResponse<R>> outcome) {
+        if (outcome instanceof Outcome.Success<RpcResponse<R>>) {
+            Permissions now;
+            try {
+                now = calls.permissions(token);
+            } catch (RpcException refused) {
+                end(new Outcome.Failure<>(refused));
+                return;
+            }
+            if (!isSame(now, with)) {
+                read(now.asNonBlocking());
+                return;
+            }
+        }
+        end(outcome);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // each attempt has its own instance
+    private synchronized boolean isCurrent(Permissions with) {
+        return permissions == with;
+    }
+
+    private static boolean isSame(Permissions now, Permissions with) {
+        return now.authorizer().equals(with.authorizer());
+    }
+
+    private void end(Outcome<RpcResponse<R>> outcome) {
+        calls.remove(this);
+        result.complete(outcome);
+    }
+
+    /** Runs the query again if the token's permissions have changed. */
+    @Override
+    public void recheck() {
+        Permissions with;
+        Reply<RpcResponse<R>> inFlight;
+        synchronized (this) {
+            with = permissions;
+            inFlight = running;
+        }
+        if (with == null || inFlight == null) {
+            return;
+        }
+        Permissions now;
+        try {
+            now = calls.permissions(token);
+        } catch (RpcException refused) {
+            if (take(with)) {
+                inFlight.cancel();
+                end(new Outcome.Failure<>(refused));
+            }
+            return;
+        }
+        if (!isSame(now, with) && take(with)) {
+            inFlight.cancel();
+            read(now.asNonBlocking());
+        }
+    }
+
+    /** Claims the right to complete the current attempt. Returns false if that attempt is no longer current. */
+    private synchronized boolean take(Permissions with) {
+        if (!isCurrent(with)) {
+            return false;
+        }
+        permissions = null;
+        running = null;
+        return true;
+    }
+
+    private void abandon() {
+        Reply<RpcResponse<R>> inFlight;
+        synchronized (this) {
+            inFlight = running;
+            abandoned = true;
+            permissions = null;
+            running = null;
+        }
+        calls.remove(this);
+        if (inFlight != null) {
+            inFlight.cancel();
+        }
+    }
+}

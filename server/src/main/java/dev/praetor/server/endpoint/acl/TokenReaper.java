@@ -1,0 +1,115 @@
+package dev.praetor.server.endpoint.acl;
+
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.acl.ACLTokenBatchDeleteRequest;
+import dev.praetor.server.auth.AclSettings;
+import dev.praetor.server.auth.PermissionsFactory;
+import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.server.leader.LeaderWrites;
+import dev.praetor.state.acl.AclTables;
+import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.tree.Cursor;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes tokens within a second of their expiry, so that blocking queries that use them wake up. State is owned by the
+ * leader's executor.
+ */
+public final class TokenReaper implements LeaderTask {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.acl");
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** The limit per command, so that other writes are not delayed. */
+    private static final int BATCH = 4096;
+
+    private final Consensus consensus;
+    private final LeaderWrites writes;
+    private final AclSettings settings;
+    private final Clock clock;
+    private final Timers timers;
+    private final Executor executor;
+    private Timers.@Nullable Timeout next;
+    private long term;
+    private boolean leading;
+
+    /**
+     * @param executor the leader's executor, which runs one task at a time
+     */
+    public TokenReaper(Consensus consensus, AclSettings settings, Clock clock, Timers timers, Executor executor) {
+        this.consensus = consensus;
+        this.writes = new LeaderWrites(consensus);
+        this.settings = settings;
+        this.clock = clock;
+        this.timers = timers;
+        this.executor = executor;
+    }
+
+    @Override
+    public void start(long newTerm) {
+        term = newTerm;
+        leading = settings.enabled();
+        scheduleNext();
+    }
+
+    private void scheduleNext() {
+        if (leading) {
+            cancelTimer();
+            next = timers.schedule(INTERVAL, () -> executor.execute(this::reap));
+        }
+    }
+
+    private void reap() {
+        if (!leading) {
+            return;
+        }
+        List<String> expired = expired(Instant.ofEpochMilli(clock.wallMillis()));
+        if (expired.isEmpty()) {
+            scheduleNext();
+            return;
+        }
+        writes.write(
+                term,
+                MessageType.ACL_TOKEN_DELETE,
+                new ACLTokenBatchDeleteRequest(expired),
+                LOG,
+                "error reaping expired ACL tokens",
+                _ -> executor.execute(this::scheduleNext));
+    }
+
+    private List<String> expired(Instant now) {
+        List<String> accessors = new ArrayList<>();
+        Cursor<ACLToken> soonest = consensus
+                .snapshot()
+                .table(AclTables.TOKENS)
+                .rows(AclTables.TOKENS_BY_EXPIRATION)
+                .prefix(new byte[0]);
+        while (accessors.size() < BATCH && soonest.next() && PermissionsFactory.isExpired(soonest.value(), now)) {
+            accessors.add(soonest.value().accessorId());
+        }
+        return accessors;
+    }
+
+    @Override
+    public void stop() {
+        leading = false;
+        cancelTimer();
+    }
+
+    /** Ensures that there is at most one timer, even if the task restarts while a command is in flight. */
+    private void cancelTimer() {
+        if (next != null) {
+            next.cancel();
+        }
+    }
+}

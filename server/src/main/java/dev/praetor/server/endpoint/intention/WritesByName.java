@@ -1,0 +1,83 @@
+package dev.praetor.server.endpoint.intention;
+
+import dev.praetor.base.go.GoErrors;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
+import dev.praetor.model.config.intention.SourceIntention;
+import dev.praetor.model.config.intention.SourceIntentionBuilder;
+import dev.praetor.model.intention.Intention;
+import dev.praetor.model.intention.IntentionEntryEdits;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.Filters;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Writes and deletes intentions by source and destination name. Intentions with a peered source are left alone. */
+final class WritesByName {
+
+    private final EntryWrites writes;
+
+    WritesByName(EntryWrites writes) {
+        this.writes = writes;
+    }
+
+    /** Creates or replaces the intention between two services. */
+    Reply<Void> write(Intention intention, Permissions permissions) {
+        if (!intention.id().isEmpty()) {
+            throw new RpcException("ID must not be specified");
+        }
+        String destination = intention.destinationName();
+        IntentionPermissions.requireWrite(permissions, destination);
+        SourceIntention source = new SourceIntentionBuilder()
+                .name(intention.sourceName())
+                .action(intention.action())
+                .permissions(intention.permissions())
+                .type(intention.sourceType())
+                .description(intention.description())
+                .samenessGroup(intention.sourceSamenessGroup())
+                .build();
+        return writes.change(destination, false, permissions, present -> {
+            requireSameMeta(present, Filters.orEmpty(intention.meta()));
+            return IntentionEntryEdits.replacing(present, destination, hasSource(intention.sourceName()), source);
+        });
+    }
+
+    /** Meta belongs to the whole entry. It is accepted if unchanged, so that clients can write back what they read. */
+    private static void requireSameMeta(@Nullable ServiceIntentionsConfigEntry present, Map<String, String> meta) {
+        if (meta.isEmpty()) {
+            return;
+        }
+        if (present == null) {
+            throw new RpcException("Meta must not be specified");
+        }
+        if (!meta.equals(present.meta())) {
+            throw new RpcException("Meta must not be specified, or should be unchanged during an update.");
+        }
+    }
+
+    /** Deletes the intention between two services. Succeeds even if it does not exist. */
+    Reply<Void> delete(Intention names, Permissions permissions) {
+        IntentionPermissions.requireWrite(permissions, names.destinationName());
+        if (names.sourceName().isEmpty()) {
+            throw new RpcException("Intention lookup failed: " + GoErrors.together(List.of(IntentionLookup.NO_SOURCE)));
+        }
+        return writes.change(
+                names.destinationName(),
+                false,
+                permissions,
+                present -> present == null || !containsSource(present, names.sourceName())
+                        ? null
+                        : IntentionEntryEdits.without(present, hasSource(names.sourceName())));
+    }
+
+    private static boolean containsSource(ServiceIntentionsConfigEntry entry, String source) {
+        return entry.sources() != null && entry.sources().stream().anyMatch(hasSource(source));
+    }
+
+    private static Predicate<SourceIntention> hasSource(String service) {
+        return source -> source.peer().isEmpty() && source.name().equals(service);
+    }
+}

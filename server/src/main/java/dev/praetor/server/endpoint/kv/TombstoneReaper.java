@@ -1,0 +1,139 @@
+package dev.praetor.server.endpoint.kv;
+
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.model.request.TombstoneRequest;
+import dev.praetor.model.wire.Unsigned;
+import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.leader.LeaderObserver;
+import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.server.leader.LeaderWrites;
+import dev.praetor.state.kv.Tombstones;
+import dev.praetor.state.modules.MessageType;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes KV tombstones after their TTL. Until then they keep the index of a list query from going backwards
+ * (semantics.md 2.10). Deletions are grouped into steps of the granularity and reaped one step at a time. A new leader
+ * gives all existing tombstones the full TTL.
+ *
+ * <p>State is owned by the leader's executor.
+ */
+public final class TombstoneReaper implements LeaderTask {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server");
+
+    private final String datacenter;
+    private final Consensus consensus;
+    private final DeletionMark deletions;
+    private final LeaderWrites writes;
+    private final LeaderObserver observer;
+    private final Clock clock;
+    private final Timers timers;
+    private final Executor executor;
+    private final Duration ttl;
+    private final Duration granularity;
+    private final ArrayDeque<Step> steps = new ArrayDeque<>();
+    private @Unsigned long recordedIndex;
+    /** The upper bound on the index of deletions from before this term. */
+    private @Unsigned long inherited;
+
+    private Timers.@Nullable Timeout next;
+    private boolean leading;
+    private long term;
+
+    /** All deletions up to an index, and when they were recorded. */
+    private record Step(long recordedNanos, @Unsigned long index) {}
+
+    /**
+     * @param executor the leader's executor, which runs one task at a time
+     * @param ttl how long a tombstone is kept
+     * @param granularity the precision of the TTL
+     */
+    public TombstoneReaper(
+            String datacenter,
+            Consensus consensus,
+            DeletionMark deletions,
+            LeaderObserver observer,
+            Clock clock,
+            Timers timers,
+            Executor executor,
+            Duration ttl,
+            Duration granularity) {
+        this.datacenter = datacenter;
+        this.consensus = consensus;
+        this.deletions = deletions;
+        this.writes = new LeaderWrites(consensus);
+        this.observer = observer;
+        this.clock = clock;
+        this.timers = timers;
+        this.executor = executor;
+        this.ttl = ttl;
+        this.granularity = granularity;
+    }
+
+    @Override
+    public void start(long newTerm) {
+        leading = true;
+        term = newTerm;
+        recordedIndex = 0;
+        inherited = consensus.snapshot().index();
+        next = timers.schedule(granularity, () -> executor.execute(this::tick));
+    }
+
+    @Override
+    public void stop() {
+        leading = false;
+        steps.clear();
+        if (next != null) {
+            next.cancel();
+        }
+    }
+
+    private void tick() {
+        if (!leading) {
+            return;
+        }
+        long now = clock.nanoTime();
+        reap(now);
+        @Unsigned long index = Math.max(deletions.newest(), inherited);
+        if (index != recordedIndex) {
+            recordedIndex = index;
+            steps.add(new Step(now, index));
+        }
+        next = timers.schedule(granularity, () -> executor.execute(this::tick));
+    }
+
+    private void reap(long now) {
+        Step last = null;
+        for (Step step = steps.peek();
+                step != null && now - step.recordedNanos() >= ttl.toNanos();
+                step = steps.peek()) {
+            last = steps.remove();
+        }
+        if (last == null || !Tombstones.areIn(consensus.snapshot())) {
+            return;
+        }
+        Step reaped = last;
+        TombstoneRequest request = new TombstoneRequest(datacenter, "reap", reaped.index(), Responses.NO_TOKEN);
+        writes.write(term, MessageType.TOMBSTONE, request, LOG, "failed to reap tombstones up to index", applied -> {
+            observer.recordDuration(LeaderObserver.Work.REAP_TOMBSTONES, clock.nanoTime() - now);
+            if (!applied) {
+                executor.execute(() -> retry(reaped));
+            }
+        });
+    }
+
+    /** Retries a failed write on the next tick. */
+    private void retry(Step step) {
+        if (leading) {
+            steps.addFirst(step);
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package dev.praetor.server.members;
+
+import dev.praetor.server.cluster.Pools;
+import java.util.List;
+
+/**
+ * Accepts only Praetor servers as Raft peers, and none while a real Consul server is in the datacenter
+ * (docs/decisions.md, "A Praetor agent says so in gossip").
+ *
+ * @param datacenter the local datacenter
+ */
+public record PraetorServersOnly(Pools pools, String datacenter) implements ServerRule {
+
+    @Override
+    public String rejectionReason(ServerMember server) {
+        if (!PraetorTag.isSet(server.member())) {
+            return "it is not a Praetor server";
+        }
+        List<ServerMember> foreign = ForeignServers.among(pools.members(), datacenter);
+        return foreign.isEmpty()
+                ? ""
+                : "server " + foreign.getFirst().name() + " of this datacenter is not a Praetor server";
+    }
+}

@@ -1,0 +1,37 @@
+package dev.praetor.server.module;
+
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.server.cluster.Pools;
+import dev.praetor.server.cluster.ServerLinks;
+import dev.praetor.server.leader.LeaderObserver;
+import dev.praetor.server.members.ServerRule;
+import java.util.concurrent.Executor;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The dependencies of a server that tests can replace.
+ *
+ * @param watchExecutor evaluates watches and runs held RPCs; a few threads
+ * @param readExecutor builds large read results; bounded, and rejects tasks when full
+ * @param leaderExecutor runs leader tasks, one at a time
+ * @param random the source of jitter; must be thread-safe
+ * @param pools the gossip pools
+ * @param serverRule decides which servers may be Raft peers
+ * @param logObserver receives Raft metrics
+ * @param leaderObserver receives the timings of leader tasks
+ * @param links connections to other servers; {@code null} for a standalone server
+ */
+public record ServerTools(
+        Clock clock,
+        Timers timers,
+        Executor watchExecutor,
+        Executor readExecutor,
+        Executor leaderExecutor,
+        RandomGenerator random,
+        Pools pools,
+        ServerRule serverRule,
+        LogObserver logObserver,
+        LeaderObserver leaderObserver,
+        @Nullable ServerLinks links) {}

@@ -1,7 +1,0 @@
-package dev.praetor.server.route;
-
-/** An empty request or response, encoded as an empty map. */
-public record Nothing() {
-
-    public static final Nothing INSTANCE = new Nothing();
-}
