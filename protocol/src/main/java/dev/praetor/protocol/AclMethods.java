@@ -107,7 +107,11 @@ import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
 import java.util.List;
 
-/** The ACL RPC methods (wire-rpc.md section 5). */
+/**
+ * The ACL RPC methods (wire-rpc.md section 5).
+ *
+ * <p>This class exceeds 500 lines because it is a table with one declaration per method.
+ */
 public final class AclMethods {
 
     /** Creates the initial management token. Succeeds only once. */
