@@ -47,11 +47,6 @@ public record LocalCluster(String name, Message address, String protocol, Durati
                         "circuit_breakers.thresholds",
                         List.of(Message.of("max_connections", maxConnections)));
         return Resource.of(
-                this,
-                switch (protocol) {
-                    case "http2" -> HttpProtocols.useDownstreamVersion(cluster);
-                    case "grpc" -> HttpProtocols.useHttp2(cluster);
-                    default -> cluster;
-                });
+                this, HttpProtocols.isHttp2(protocol) ? HttpProtocols.useDownstreamVersion(cluster) : cluster);
     }
 }

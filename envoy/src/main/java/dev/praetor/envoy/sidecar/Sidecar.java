@@ -1,10 +1,10 @@
 package dev.praetor.envoy.sidecar;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.envoy.common.FixedResource;
 import dev.praetor.envoy.common.LocalCluster;
 import dev.praetor.envoy.common.MeshTls;
 import dev.praetor.envoy.common.ProxySettings;
-import dev.praetor.envoy.common.UserResource;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Proxy;
 import dev.praetor.envoy.resource.Derived;
@@ -39,6 +39,6 @@ public record Sidecar(String node, String proxyId) implements Derived<Manifest> 
         return settings.localClusterJson().isEmpty()
                 ? LocalCluster.of(
                         LocalCluster.LOCAL_APP, proxy, settings, proxy.config().localServicePort(), settings.protocol())
-                : UserResource.parse(ResourceType.CLUSTER, "envoy_local_cluster_json", settings.localClusterJson());
+                : FixedResource.parse(ResourceType.CLUSTER, "envoy_local_cluster_json", settings.localClusterJson());
     }
 }

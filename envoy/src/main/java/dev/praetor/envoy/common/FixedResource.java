@@ -8,8 +8,8 @@ import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.envoy.type.UserJson;
 
-/** A resource that the user wrote as JSON in an escape hatch. */
-public record UserResource(ResourceType type, Message message) implements ResourceKey {
+/** A resource that depends on no input, such as one that the user wrote as JSON in an escape hatch. */
+public record FixedResource(ResourceType type, Message message) implements ResourceKey {
 
     /**
      * Parses a listener or cluster.
@@ -18,8 +18,8 @@ public record UserResource(ResourceType type, Message message) implements Resour
      * @throws EncodingException if the JSON is invalid
      * @throws UnavailableException if the resource has no name
      */
-    public static UserResource parse(ResourceType type, String setting, String json) {
-        UserResource resource = new UserResource(type, UserJson.parse(setting, json, type.messageType()));
+    public static FixedResource parse(ResourceType type, String setting, String json) {
+        FixedResource resource = new FixedResource(type, UserJson.parse(setting, json, type.messageType()));
         if (resource.name().isEmpty()) {
             throw UnavailableException.failed("invalid " + setting + ": the field \"name\" is required");
         }
