@@ -1,4 +1,4 @@
-# Three servers, and an agent for the programs of this machine at http://127.0.0.1:8500.
+# Three servers, and a client agent for local applications at http://127.0.0.1:8500.
 x-agent: &agent
   image: localhost/praetor:0.1.0-SNAPSHOT
   restart: unless-stopped

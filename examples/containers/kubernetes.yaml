@@ -1,4 +1,4 @@
-# Three servers on three nodes, each with a volume of its own. Applications reach them at http://praetor:8500.
+# Three servers on three nodes, each with its own volume. Applications reach them at http://praetor:8500.
 apiVersion: v1
 kind: Service
 metadata: {name: praetor}

@@ -6,5 +6,5 @@ spring:
   cloud:
     consul:
       discovery:
-        # Leaves out instances that are not healthy.
+        # Omits unhealthy instances.
         query-passing: true

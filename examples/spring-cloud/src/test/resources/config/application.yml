@@ -1,4 +1,4 @@
-# Added to the settings of the application: tests need no network but that of this machine.
+# Extends the application's settings so that tests use only the loopback interface.
 server:
   address: 127.0.0.1
 spring:

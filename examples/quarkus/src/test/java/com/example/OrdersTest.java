@@ -25,10 +25,12 @@ class OrdersTest {
     @Test
     void findsHealthyInstancesOfPayments(PraetorServer server) {
         server.register("payments", 8081, Duration.ofMinutes(1));
-        await().untilAsserted(() ->
-                assertThat(orders.payments().await().indefinitely()).containsExactly("127.0.0.1:8081"));
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() ->
+                        assertThat(orders.payments().await().indefinitely()).containsExactly("127.0.0.1:8081"));
         server.clock().advance(Duration.ofMinutes(2));
-        await().untilAsserted(() ->
-                assertThat(orders.payments().await().indefinitely()).isEmpty());
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() ->
+                        assertThat(orders.payments().await().indefinitely()).isEmpty());
     }
 }

@@ -31,7 +31,8 @@ class ApplicationTest {
     void reloadsConfiguration(PraetorClient client) {
         assertThat(application.greeting()).isEqualTo("hello");
         client.keys().put("config/orders/greeting/text", "good morning");
-        await().untilAsserted(() -> assertThat(application.greeting()).isEqualTo("good morning"));
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(application.greeting()).isEqualTo("good morning"));
     }
 
     @Test

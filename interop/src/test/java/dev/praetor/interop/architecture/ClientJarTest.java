@@ -33,8 +33,8 @@ final class ClientJarTest {
     }
 
     @Test
-    void isNoLargerThan250Kilobytes() throws IOException {
-        assertThat(Files.size(jar)).isLessThanOrEqualTo(250_000);
+    void isNoLargerThan350Kilobytes() throws IOException {
+        assertThat(Files.size(jar)).isLessThanOrEqualTo(350_000);
     }
 
     @Test

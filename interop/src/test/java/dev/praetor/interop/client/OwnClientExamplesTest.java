@@ -27,6 +27,9 @@ final class OwnClientExamplesTest {
 
     private static final String BEGIN = "{@snippet lang = java :";
 
+    private static final String ACLS =
+            "acl { enabled = true, tokens { initial_management = \"" + SecuredAgent.ROOT_TOKEN + "\" } }";
+
     /** Declarations and setup that the examples assume. */
     private static final String AROUND = """
         import dev.praetor.client.*;
@@ -108,7 +111,7 @@ final class OwnClientExamplesTest {
                         source.toString());
         assertThat(status).isZero();
 
-        try (TestAgent agent = TestAgent.dev(directory)) {
+        try (TestAgent agent = TestAgent.start(directory, List.of("-dev", "-hcl", ACLS))) {
             ProcessBuilder builder = new ProcessBuilder(
                             ProcessHandle.current().info().command().orElseThrow(),
                             "-cp",
@@ -116,6 +119,7 @@ final class OwnClientExamplesTest {
                             "Examples")
                     .redirectErrorStream(true);
             builder.environment().putAll(agent.environment());
+            builder.environment().put("CONSUL_HTTP_TOKEN", SecuredAgent.ROOT_TOKEN);
             Process process = builder.start();
             String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(process.waitFor()).as(printed).isZero();
@@ -155,7 +159,8 @@ final class OwnClientExamplesTest {
     private static List<Example> examples() throws IOException {
         List<Example> examples = new ArrayList<>();
         for (String sources : List.of(
-                "sdk/client/src/main/java/dev/praetor/client", "sdk/client-grpc/src/main/java/dev/praetor/client/grpc")) {
+                "sdk/client/src/main/java/dev/praetor/client",
+                "sdk/client-grpc/src/main/java/dev/praetor/client/grpc")) {
             try (Stream<Path> files = Files.list(Executable.root().resolve(sources))) {
                 for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                     examples.addAll(ofClass(file));

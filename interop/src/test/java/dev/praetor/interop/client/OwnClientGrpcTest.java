@@ -121,6 +121,15 @@ final class OwnClientGrpcTest {
     }
 
     @Test
+    void targetSelectsInstancesByTagAndFilter() throws IOException {
+        begin("one", ORDERS.tag("v1").meta("zone", "a"));
+        begin("two", ORDERS.tag("v2").meta("zone", "a"));
+        begin("three", ORDERS.tag("v2").meta("zone", "b"));
+        open("praetor:///orders?tag=v2&filter=Service.Meta.zone%20%3D%3D%20a");
+        awaitAnswersOf("two");
+    }
+
+    @Test
     void instanceMayHaveAHostNameForAnAddress() throws IOException {
         begin("one", ORDERS.address("localhost"));
         open("praetor:///orders");

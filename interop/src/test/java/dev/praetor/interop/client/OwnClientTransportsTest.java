@@ -95,13 +95,13 @@ final class OwnClientTransportsTest {
                     for (String address : addresses) {
                         try (PraetorClient client = PraetorClient.builder()
                                 .addresses(address)
-                                .timeout(Duration.ofSeconds(address.contains("other") ? 2 : 60))
+                                .timeout(Duration.ofSeconds(60))
                                 .tls(Path.of("consul-agent-ca.pem"), Path.of("dc1-client-consul-0.pem"),
                                         Path.of("dc1-client-consul-0-key.pem"))
                                 .build()) {
                             client.keys().put("address", address);
                             System.out.println("written");
-                        } catch (UnreachableException | UncertainException failed) {
+                        } catch (RefusedException failed) {
                             System.out.println("failed");
                         }
                     }

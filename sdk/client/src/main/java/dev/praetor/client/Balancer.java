@@ -1,6 +1,7 @@
 package dev.praetor.client;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -58,6 +59,17 @@ public interface Balancer extends AutoCloseable {
      * @return a new balancer that shares this balancer's watch
      */
     Balancer orElse(Instance... lastResort);
+
+    /**
+     * Adds a listener for errors such as a missing permission. The balancer keeps its last known instances. If it has
+     * none and no fallback, picks throw the error. Without a listener, errors are logged.
+     *
+     * @param listener the listener; it also receives the current error, if there is one
+     * @return this balancer
+     */
+    default Balancer onProblem(Consumer<? super PraetorException> listener) {
+        throw new UnsupportedOperationException("onProblem");
+    }
 
     /** Stops watching the service. */
     @Override

@@ -16,18 +16,54 @@ package dev.praetor.client;
 public interface Configuration {
 
     /**
-     * Binds a record to a path, which holds either one key per component or a single JSON value. For example, with the
-     * prefix {@code myapp/config} and the path {@code database}, the key {@code myapp/config/database/host} sets the
-     * component {@code host}.
+     * Binds a record to a path, which holds one key per component, a JSON or YAML document, or both. For example, with
+     * the prefix {@code myapp/config} and the path {@code database}, the key {@code myapp/config/database/host} sets
+     * the component {@code host}. Names match regardless of case, underscores and hyphens, and a list may be written as
+     * {@code a,b}.
      *
-     * <p>Validate values in the record's constructor. If it throws, or a value does not match its component's type, the
-     * previous values stay in effect and {@link Watch#onProblem} receives the key and the reason. If no agent responds
-     * within the call timeout, the defaults apply until one does.
+     * <p>Defaults never replace a value that is set. If a value is invalid, the record's constructor throws, or ACLs
+     * hide a key, {@link Watch#onProblem} receives the reason and the last good value stays. If there is none yet,
+     * {@link Watch#current} throws. Unknown keys are reported too; while there are any, no component reverts to its
+     * default.
+     *
+     * <p>If no agent responds within the call timeout at startup, the defaults apply until one does, and {@link
+     * Watch#onProblem} receives an {@link UnreachableException}.
      *
      * @param <T> the record type
-     * @param path the path below the prefix, such as {@code database}
+     * @param path the path below the prefix, such as {@code database}; empty for the whole prefix
      * @param defaults the values for components that are not set
-     * @return a watch that always has a value
+     * @return the watch
      */
     <T extends Record> Watch<T> bind(String path, T defaults);
+
+    /**
+     * Returns the current value of one setting, by the rules of {@link #bind}. The first call for a setting waits for
+     * the cluster. Later calls read from memory and see every change. Problems are logged.
+     *
+     * {@snippet lang = java :
+     * int limit = client.configuration("myapp/config").get("rate-limit", 100);
+     * }
+     *
+     * @param <T> the value type
+     * @param path the path below the prefix, such as {@code database/port}; it may lead into a document
+     * @param defaultValue the value if the setting is not set. Its class determines the type, and a list or set has the
+     *     type of its first element, or holds strings if it is empty
+     * @return the value
+     * @throws PraetorException if the setting is invalid or hidden by ACLs, and there is no earlier good value
+     */
+    default <T> T get(String path, T defaultValue) {
+        throw new UnsupportedOperationException("get");
+    }
+
+    /**
+     * Watches one setting. Like {@link #get}, but with listeners for changes and problems.
+     *
+     * @param <T> the value type
+     * @param path the path below the prefix, such as {@code database/port}
+     * @param defaultValue the value if the setting is not set; its class determines the type
+     * @return the watch
+     */
+    default <T> Watch<T> watch(String path, T defaultValue) {
+        throw new UnsupportedOperationException("watch");
+    }
 }

@@ -46,7 +46,19 @@ public record Instance(String id, String host, int port, Set<String> tags, Map<S
      * @return the URI
      */
     public URI uri(String path) {
+        return uri("http", path);
+    }
+
+    /**
+     * Returns the URI of a path on this instance.
+     *
+     * @param scheme the scheme, such as {@code https}
+     * @param path the path, such as {@code /orders/7}; the leading slash is optional
+     * @return the URI
+     */
+    public URI uri(String scheme, String path) {
         String literal = host.indexOf(':') < 0 ? host : "[" + host + "]";
-        return URI.create("http://" + literal + ":" + port + path);
+        String slash = path.isEmpty() || path.startsWith("/") || path.startsWith("?") ? "" : "/";
+        return URI.create(scheme + "://" + literal + (port == 0 ? "" : ":" + port) + slash + path);
     }
 }

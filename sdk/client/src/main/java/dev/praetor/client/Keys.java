@@ -106,7 +106,8 @@ public interface Keys {
      * Returns all keys under a prefix, with their values as strings.
      *
      * @param prefix the key prefix, such as {@code app/}
-     * @return the values by full key name; empty if no key matches
+     * @return the values that the token may read, by full key name; empty if no key matches
+     * @throws RefusedException if the result is empty and the token may not read the prefix
      */
     SortedMap<String, String> list(String prefix);
 

@@ -32,6 +32,17 @@ public interface Pick extends AutoCloseable {
     URI uri(String path);
 
     /**
+     * Returns the URI of a path on the chosen instance.
+     *
+     * @param scheme the scheme, such as {@code https}
+     * @param path the path, such as {@code /orders/7}; the leading slash is optional
+     * @return the URI
+     */
+    default URI uri(String scheme, String path) {
+        return instance().uri(scheme, path);
+    }
+
+    /**
      * Marks the instance as unreachable. The balancer skips it for 10 seconds, unless all instances are unreachable.
      */
     void unreachable();

@@ -1,6 +1,7 @@
 package dev.praetor.client;
 
 import dev.praetor.client.core.ClientBuilder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -24,10 +25,14 @@ import javax.net.ssl.SSLContext;
 public interface PraetorClient extends AutoCloseable {
 
     /**
-     * Creates a client from the environment. The agent address comes from {@code CONSUL_HTTP_ADDR} (default
-     * 127.0.0.1:8500) and the ACL token from {@code CONSUL_HTTP_TOKEN}. The agent does not have to be running yet.
+     * Creates a client from the environment variables that the CLI reads: {@code CONSUL_HTTP_ADDR} (default
+     * 127.0.0.1:8500), {@code CONSUL_HTTP_TOKEN_FILE}, {@code CONSUL_HTTP_TOKEN}, {@code CONSUL_HTTP_AUTH},
+     * {@code CONSUL_HTTP_SSL}, {@code CONSUL_HTTP_SSL_VERIFY}, {@code CONSUL_CACERT}, {@code CONSUL_CAPATH},
+     * {@code CONSUL_CLIENT_CERT}, {@code CONSUL_CLIENT_KEY} and {@code CONSUL_TLS_SERVER_NAME}. The agent does not have
+     * to be running yet.
      *
      * @return the client
+     * @throws IllegalArgumentException if a variable is invalid or names an unusable file
      */
     static PraetorClient create() {
         return builder().build();
@@ -80,6 +85,90 @@ public interface PraetorClient extends AutoCloseable {
     Locks locks();
 
     /**
+     * Returns the API for listing nodes and putting them into maintenance mode.
+     *
+     * @return the nodes API
+     */
+    default Nodes nodes() {
+        throw new UnsupportedOperationException("nodes");
+    }
+
+    /**
+     * Returns the API for firing and receiving user events.
+     *
+     * @return the events API
+     */
+    default Events events() {
+        throw new UnsupportedOperationException("events");
+    }
+
+    /**
+     * Returns the API for creating and executing prepared queries.
+     *
+     * @return the prepared query API
+     */
+    default PreparedQueries queries() {
+        throw new UnsupportedOperationException("queries");
+    }
+
+    /**
+     * Returns the API for reading and writing config entries.
+     *
+     * @return the config entry API
+     */
+    default ConfigEntries configEntries() {
+        throw new UnsupportedOperationException("configEntries");
+    }
+
+    /**
+     * Returns the API for managing ACL tokens and policies.
+     *
+     * @return the ACL API
+     */
+    default Acl acl() {
+        throw new UnsupportedOperationException("acl");
+    }
+
+    /**
+     * Sends a request without a body to any endpoint of the HTTP API.
+     *
+     * @param method the HTTP method, such as {@code GET}
+     * @param path the encoded path and query, such as {@code /v1/agent/members?wan}
+     * @return the response, whatever its status
+     * @see #request(String, String, byte[])
+     */
+    default RawResponse request(String method, String path) {
+        return request(method, path, new byte[0]);
+    }
+
+    /**
+     * Sends a request with a text body to any endpoint of the HTTP API.
+     *
+     * @param method the HTTP method, such as {@code GET}
+     * @param path the encoded path and query, such as {@code /v1/agent/members?wan}
+     * @param body the body, usually JSON
+     * @return the response, whatever its status
+     * @see #request(String, String, byte[])
+     */
+    default RawResponse request(String method, String path, String body) {
+        return request(method, path, body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Sends a request to any endpoint of the HTTP API, with this client's token, datacenter, timeout and failover. Only
+     * a GET is repeated if its response is lost.
+     *
+     * @param method the HTTP method, such as {@code GET}
+     * @param path the encoded path and query, such as {@code /v1/agent/members?wan}
+     * @param body the body
+     * @return the response, whatever its status
+     * @throws PraetorException if there is no response
+     */
+    default RawResponse request(String method, String path, byte[] body) {
+        throw new UnsupportedOperationException("request");
+    }
+
+    /**
      * Starts a transaction: a group of writes that are applied atomically.
      *
      * @return an empty transaction
@@ -111,6 +200,20 @@ public interface PraetorClient extends AutoCloseable {
      * @return the view; it is closed together with this client and needs no closing of its own
      */
     PraetorClient datacenter(String name);
+
+    /**
+     * Returns a view of this client whose reads, watches and balancers any server may answer. This spreads the load and
+     * works without a leader, but results may be out of date.
+     *
+     * {@snippet lang = java :
+     * Balancer orders = client.stale().services().balancer("orders", Balancing.ROUND_ROBIN);
+     * }
+     *
+     * @return the view; it is closed together with this client and needs no closing of its own
+     */
+    default PraetorClient stale() {
+        throw new UnsupportedOperationException("stale");
+    }
 
     /**
      * Checks the connection to the cluster. Returns within one second and never throws.
@@ -167,6 +270,28 @@ public interface PraetorClient extends AutoCloseable {
         Builder token(Supplier<String> token);
 
         /**
+         * Reads the ACL token from a file, and again whenever a request is denied.
+         *
+         * @param file a file that contains the secret ID
+         * @return this builder
+         */
+        default Builder tokenFile(Path file) {
+            throw new UnsupportedOperationException("tokenFile");
+        }
+
+        /**
+         * Gets the ACL token from an auth method. The client logs in before its first request, logs in again when the
+         * token expires or is deleted, and logs out when it is closed.
+         *
+         * @param authMethod the name of the auth method
+         * @param bearerToken supplies the credential, such as a JWT, for each login; it may block
+         * @return this builder
+         */
+        default Builder login(String authMethod, Supplier<String> bearerToken) {
+            throw new UnsupportedOperationException("login");
+        }
+
+        /**
          * Sets the TLS context for {@code https} addresses.
          *
          * @param context the context, with the trusted CAs and any client certificate
@@ -193,6 +318,17 @@ public interface PraetorClient extends AutoCloseable {
         Builder tls(Path authorities, Path certificate, Path key);
 
         /**
+         * Sets the name that the agent's certificate must contain. The default is the host of its address. Cannot be
+         * combined with {@link #tls(SSLContext)}.
+         *
+         * @param name the name, such as {@code server.dc1.consul}
+         * @return this builder
+         */
+        default Builder tlsServerName(String name) {
+            throw new UnsupportedOperationException("tlsServerName");
+        }
+
+        /**
          * Sets the timeout of a single call. The default is 5 seconds.
          *
          * @param ofOneCall the timeout
@@ -215,6 +351,16 @@ public interface PraetorClient extends AutoCloseable {
          * @return this builder
          */
         Builder listeners(Executor executor);
+
+        /**
+         * Sets the listener for request, watch and lock metrics.
+         *
+         * @param metrics the listener
+         * @return this builder
+         */
+        default Builder metrics(Metrics metrics) {
+            throw new UnsupportedOperationException("metrics");
+        }
 
         /**
          * Builds the client. No agent has to be running yet.

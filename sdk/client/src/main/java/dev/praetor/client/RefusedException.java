@@ -2,7 +2,8 @@ package dev.praetor.client;
 
 /**
  * Thrown when the cluster rejects a request: a permission is missing, a transaction condition failed, or the request is
- * invalid. Nothing was written.
+ * invalid. Also thrown for an unknown datacenter and for TLS settings that do not match the agent. Retrying does not
+ * help. Nothing was written.
  *
  * {@snippet lang = java :
  * try {

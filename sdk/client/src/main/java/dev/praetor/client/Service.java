@@ -27,6 +27,9 @@ public final class Service {
     private final List<String> tags;
     private final Map<String, String> meta;
     private final List<Check> checks;
+    private final Weights weights;
+
+    private record Weights(int passing, int warning) {}
 
     private Service(
             String name,
@@ -35,7 +38,8 @@ public final class Service {
             int port,
             List<String> tags,
             Map<String, String> meta,
-            List<Check> checks) {
+            List<Check> checks,
+            Weights weights) {
         this.name = name;
         this.id = id;
         this.address = address;
@@ -43,6 +47,7 @@ public final class Service {
         this.tags = tags;
         this.meta = meta;
         this.checks = checks;
+        this.weights = weights;
     }
 
     /**
@@ -55,7 +60,7 @@ public final class Service {
         if (name.isEmpty()) {
             throw new IllegalArgumentException("The service name must not be empty.");
         }
-        return new Service(name, "", "", 0, List.of(), Map.of(), List.of());
+        return new Service(name, "", "", 0, List.of(), Map.of(), List.of(), new Weights(1, 1));
     }
 
     /**
@@ -66,7 +71,7 @@ public final class Service {
      * @return a modified copy
      */
     public Service id(String own) {
-        return new Service(name, own, address, port, tags, meta, checks);
+        return new Service(name, own, address, port, tags, meta, checks, weights);
     }
 
     /**
@@ -79,7 +84,7 @@ public final class Service {
         if (number < 1 || number > 65_535) {
             throw new IllegalArgumentException("The port must be between 1 and 65535, got " + number + ".");
         }
-        return new Service(name, id, address, number, tags, meta, checks);
+        return new Service(name, id, address, number, tags, meta, checks, weights);
     }
 
     /**
@@ -89,7 +94,7 @@ public final class Service {
      * @return a modified copy
      */
     public Service address(String host) {
-        return new Service(name, id, host, port, tags, meta, checks);
+        return new Service(name, id, host, port, tags, meta, checks, weights);
     }
 
     /**
@@ -99,7 +104,7 @@ public final class Service {
      * @return a modified copy
      */
     public Service tag(String tag) {
-        return new Service(name, id, address, port, with(tags, tag), meta, checks);
+        return new Service(name, id, address, port, with(tags, tag), meta, checks, weights);
     }
 
     /**
@@ -112,7 +117,7 @@ public final class Service {
     public Service meta(String key, String value) {
         Map<String, String> more = new LinkedHashMap<>(meta);
         more.put(key, value);
-        return new Service(name, id, address, port, tags, Collections.unmodifiableMap(more), checks);
+        return new Service(name, id, address, port, tags, Collections.unmodifiableMap(more), checks, weights);
     }
 
     /**
@@ -122,7 +127,22 @@ public final class Service {
      * @return a modified copy
      */
     public Service check(Check check) {
-        return new Service(name, id, address, port, tags, meta, with(checks, check));
+        return new Service(name, id, address, port, tags, meta, with(checks, check), weights);
+    }
+
+    /**
+     * Sets the instance's share of traffic for {@link Balancing#RANDOM} and DNS SRV records. Both default to 1.
+     *
+     * @param passing the weight while all checks pass, from 1 to 65535
+     * @param warning the weight while a check has a warning, from 0 to 65535
+     * @return a modified copy
+     */
+    public Service weights(int passing, int warning) {
+        if (passing < 1 || warning < 0 || Math.max(passing, warning) > 65_535) {
+            throw new IllegalArgumentException("The passing weight must be between 1 and 65535 and the warning weight"
+                    + " between 0 and 65535, got " + passing + " and " + warning + ".");
+        }
+        return new Service(name, id, address, port, tags, meta, checks, new Weights(passing, warning));
     }
 
     private static <T> List<T> with(List<T> some, T another) {
@@ -192,6 +212,24 @@ public final class Service {
      */
     public List<Check> checks() {
         return checks;
+    }
+
+    /**
+     * Returns the weight while all checks pass.
+     *
+     * @return the weight, at least 1
+     */
+    public int passingWeight() {
+        return weights.passing;
+    }
+
+    /**
+     * Returns the weight while a check has a warning.
+     *
+     * @return the weight, at least 0
+     */
+    public int warningWeight() {
+        return weights.warning;
     }
 
     /** Returns the name and port. */

@@ -1,6 +1,8 @@
 package dev.praetor.client;
 
 import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
 
 /**
  * Service registration and discovery.
@@ -10,7 +12,8 @@ import java.util.List;
  * List<Instance> all = client.services().instances("orders");
  * }
  *
- * <p>Thread-safe.
+ * <p>Lookups throw {@link RefusedException} instead of returning an empty list if ACLs hide every instance. A token
+ * needs {@code service:read} and {@code node:read} to see an instance. Thread-safe.
  */
 public interface Services {
 
@@ -48,4 +51,107 @@ public interface Services {
      * @return the balancer
      */
     Balancer balancer(String name, Balancing strategy);
+
+    /**
+     * Returns the healthy instances that match a lookup.
+     *
+     * @param lookup the service, tags and filter
+     * @return the instances; empty if there are none
+     */
+    default List<Instance> instances(Lookup lookup) {
+        throw new UnsupportedOperationException("instances");
+    }
+
+    /**
+     * Watches the healthy instances that match a lookup.
+     *
+     * @param lookup the service, tags and filter
+     * @return a watch whose value is empty while there are no such instances
+     */
+    default Watch<List<Instance>> watch(Lookup lookup) {
+        throw new UnsupportedOperationException("watch");
+    }
+
+    /**
+     * Returns a client-side load balancer over the healthy instances that match a lookup.
+     *
+     * @param lookup the service, tags and filter
+     * @param strategy the load balancing strategy
+     * @return the balancer
+     */
+    default Balancer balancer(Lookup lookup, Balancing strategy) {
+        throw new UnsupportedOperationException("balancer");
+    }
+
+    /**
+     * Returns the services in the catalog that the token may read, healthy or not.
+     *
+     * @return the tags of each service, by service name
+     * @throws RefusedException if ACLs hide all services
+     */
+    default SortedMap<String, Set<String>> list() {
+        throw new UnsupportedOperationException("list");
+    }
+
+    /**
+     * Returns all instances of a service, including unhealthy ones, with their nodes and checks.
+     *
+     * @param name the service name, such as {@code web}
+     * @return the instances; empty if there are none
+     */
+    default List<InstanceHealth> health(String name) {
+        return health(Lookup.service(name));
+    }
+
+    /**
+     * Returns all instances that match a lookup, including unhealthy ones, with their nodes and checks.
+     *
+     * @param lookup the service, tags and filter
+     * @return the instances; empty if there are none
+     */
+    default List<InstanceHealth> health(Lookup lookup) {
+        throw new UnsupportedOperationException("health");
+    }
+
+    /**
+     * Watches all instances that match a lookup, including unhealthy ones.
+     *
+     * @param lookup the service, tags and filter
+     * @return a watch that also changes when a check's status or output does
+     */
+    default Watch<List<InstanceHealth>> watchHealth(Lookup lookup) {
+        throw new UnsupportedOperationException("watchHealth");
+    }
+
+    /**
+     * Deregisters an instance from the client's agents. If this client registered it, closes its {@link Registration}.
+     * An instance that another running client keeps registered will return.
+     *
+     * @param id the service ID, not the service name
+     * @return {@code true} if the instance was registered
+     */
+    default boolean deregister(String id) {
+        throw new UnsupportedOperationException("deregister");
+    }
+
+    /**
+     * Puts an instance on one of the client's agents into maintenance mode, which removes it from discovery.
+     *
+     * @param id the service ID, not the service name
+     * @param reason the reason to show to operators; may be empty
+     * @throws RefusedException if no agent knows the instance
+     */
+    default void enableMaintenance(String id, String reason) {
+        throw new UnsupportedOperationException("enableMaintenance");
+    }
+
+    /**
+     * Takes an instance out of maintenance mode.
+     *
+     * @param id the service ID, not the service name
+     * @throws RefusedException if no agent knows the instance
+     */
+    default void disableMaintenance(String id) {
+        throw new UnsupportedOperationException("disableMaintenance");
+    }
 }

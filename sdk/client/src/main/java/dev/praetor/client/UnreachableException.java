@@ -12,7 +12,7 @@ package dev.praetor.client;
  * }
  * }
  *
- * <p>Watches, bindings and balancers do not throw this exception. They keep serving the last known value.
+ * <p>A watch throws this exception only before its first value. After that it keeps serving the last known value.
  */
 public final class UnreachableException extends PraetorException {
 

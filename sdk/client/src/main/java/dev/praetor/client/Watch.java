@@ -21,10 +21,11 @@ import java.util.function.Consumer;
 public interface Watch<T> extends Flow.Publisher<T>, Iterable<T>, AutoCloseable {
 
     /**
-     * Returns the latest known value. Blocks only until the first value arrives.
+     * Returns the latest known value. Blocks only until the first value arrives, at most for the call timeout.
      *
      * @return the value
-     * @throws PraetorException if the watch fails or is closed, or the thread is interrupted, before the first value
+     * @throws PraetorException if there is no value yet: no agent has responded, the value is invalid or hidden by
+     *     ACLs, the watch is closed, or the thread is interrupted. A later call may succeed
      */
     T current();
 

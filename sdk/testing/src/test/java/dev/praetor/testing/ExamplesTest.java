@@ -64,12 +64,19 @@ class ExamplesTest {
                 "-proc:none", "-nowarn", "-cp", System.getProperty("java.class.path"), "-d", directory.toString()));
         for (int number = 0; number < examples.size(); number++) {
             Path source = directory.resolve("Example" + number + ".java");
-            Files.writeString(source, "package example" + number + ";\n" + IMPORTS + test(examples.get(number)));
+            Files.writeString(
+                    source,
+                    "package example" + number + ";\n" + imports(examples.get(number)) + test(examples.get(number)));
             arguments.add(source.toString());
         }
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
                 .isZero();
         assertThat(run(directory)).isEmpty();
+    }
+
+    /** An example that shows its static imports must compile with those alone. */
+    private static String imports(String code) {
+        return code.startsWith("import static") ? IMPORTS.replaceAll("import static .*\n", "") : IMPORTS;
     }
 
     /** Returns the code up to the brace that closes the snippet. */

@@ -3,6 +3,7 @@ package dev.praetor.client.grpc;
 import dev.praetor.client.Balancer;
 import dev.praetor.client.Balancing;
 import dev.praetor.client.Instance;
+import dev.praetor.client.Lookup;
 import dev.praetor.client.NoInstanceException;
 import dev.praetor.client.PraetorException;
 import dev.praetor.client.Services;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class InstanceFeed implements AutoCloseable {
 
-    private final String service;
+    private final Lookup service;
     private final NameResolver.Args channel;
     private final NameResolver.Listener2 listener;
     private final Executor offloadExecutor;
@@ -44,7 +45,7 @@ final class InstanceFeed implements AutoCloseable {
     private boolean closed;
 
     /** Starts watching the service. */
-    InstanceFeed(Services services, String service, NameResolver.Args channel, NameResolver.Listener2 listener) {
+    InstanceFeed(Services services, Lookup service, NameResolver.Args channel, NameResolver.Listener2 listener) {
         this.service = service;
         this.channel = channel;
         this.listener = listener;

@@ -1,12 +1,16 @@
 package dev.praetor.client.grpc;
 
+import dev.praetor.client.Lookup;
 import dev.praetor.client.PraetorClient;
 import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * }
  *
  * <p>Channels are updated as soon as instances come or go. While there is no healthy instance, calls fail with
- * {@code UNAVAILABLE}. Use {@code praetor://dc2/orders} for a service in the datacenter dc2. Close the channels before
- * the client. Thread-safe.
+ * {@code UNAVAILABLE}. Use {@code praetor://dc2/orders} for a service in the datacenter dc2, and the parameters
+ * {@code tag} and {@code filter}, as in {@code praetor:///orders?tag=v2}, for some of its instances. Close the channels
+ * before the client. Thread-safe.
  */
 public final class PraetorResolver extends NameResolverProvider {
 
@@ -55,7 +60,24 @@ public final class PraetorResolver extends NameResolverProvider {
         String datacenter = target.getAuthority();
         PraetorClient there = datacenter == null ? client : client.datacenter(datacenter);
         return new ServiceResolver(
-                there.services(), path.substring(1), target.getRawPath().substring(1), channel);
+                there.services(),
+                lookup(path.substring(1), target),
+                target.getRawPath().substring(1),
+                channel);
+    }
+
+    private static Lookup lookup(String service, URI target) {
+        Lookup lookup = Lookup.service(service);
+        for (String parameter :
+                Objects.requireNonNullElse(target.getRawQuery(), "").split("&", -1)) {
+            String value = URLDecoder.decode(parameter.substring(parameter.indexOf('=') + 1), StandardCharsets.UTF_8);
+            if (parameter.startsWith("tag=")) {
+                lookup = lookup.tag(value);
+            } else if (parameter.startsWith("filter=")) {
+                lookup = lookup.filter(value);
+            }
+        }
+        return lookup;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.praetor.client.grpc;
 
+import dev.praetor.client.Lookup;
 import dev.praetor.client.Services;
 import io.grpc.NameResolver;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class ServiceResolver extends NameResolver {
 
     private final Services services;
-    private final String service;
+    private final Lookup service;
     private final String authority;
     private final Args channel;
     private @Nullable InstanceFeed feed;
@@ -16,10 +17,10 @@ final class ServiceResolver extends NameResolver {
     /**
      * Creates an idle resolver.
      *
-     * @param service the service name
+     * @param service the instances to resolve to
      * @param authority the service name, encoded as a URI authority
      */
-    ServiceResolver(Services services, String service, String authority, Args channel) {
+    ServiceResolver(Services services, Lookup service, String authority, Args channel) {
         this.services = services;
         this.service = service;
         this.authority = authority;

@@ -1,59 +1,97 @@
 package dev.praetor.client.configuration;
 
-import dev.praetor.client.json.JsonText;
+import dev.praetor.client.json.Composite;
+import dev.praetor.client.json.JsonException;
+import dev.praetor.client.json.Names;
 import dev.praetor.client.keys.Entry;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a JSON tree from the keys under a path. */
-final class Settings {
+/**
+ * Builds a JSON tree from the keys that affect one path of a configuration. Each slash starts a nested object, and a
+ * key overrides the same field in the JSON or YAML document of a parent key.
+ *
+ * @param prefix the configuration's prefix, ending with a slash unless it is empty
+ * @param path the segments of the path below the prefix
+ */
+record Settings(String prefix, List<String> path) {
+    static Settings of(String prefix, String path) {
+        return new Settings(
+                prefix,
+                Arrays.stream(path.split("/", -1))
+                        .filter(each -> !each.isEmpty())
+                        .toList());
+    }
 
-    private Settings() {}
+    /** Returns the full key name of the path. */
+    String key() {
+        return prefix + String.join("/", path);
+    }
+
+    /** Returns the highest key whose document could set the path. */
+    String topKey() {
+        return path.isEmpty() ? prefix : prefix + path.get(0);
+    }
+
+    /** Returns whether a key is the path itself, or lies above or below it. */
+    boolean isAffectedBy(String key) {
+        if (!key.startsWith(prefix) || key.endsWith("/")) {
+            return false;
+        }
+        String[] segments = segments(key);
+        for (int i = 0; i < Math.min(segments.length, path.size()); i++) {
+            if (!Names.match(segments[i], path.get(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private String[] segments(String key) {
+        return key.substring(prefix.length()).split("/", -1);
+    }
 
     /**
-     * Returns the JSON value of the key at {@code place}, overlaid with the keys under it, where each slash starts a
-     * nested object. Returns null if there are no such keys.
+     * Returns the tree at the path, or null if nothing sets it.
      *
      * @param entries sorted by key, so that parents precede their children
      */
-    static @Nullable Object below(String place, List<Entry> entries) {
-        Map<String, @Nullable Object> tree = new LinkedHashMap<>();
-        boolean found = false;
+    @Nullable
+    Object tree(List<Entry> entries) {
+        Map<Object, @Nullable Object> root = new LinkedHashMap<>();
         for (Entry entry : entries) {
-            String text = new String(entry.value(), StandardCharsets.UTF_8);
-            if (entry.key().equals(place)) {
-                if (!(JsonText.read(text) instanceof Map<?, ?> members)) {
-                    return text;
-                }
-                members.forEach((name, value) -> tree.put(String.valueOf(name), value));
-                found = true;
-            } else if (entry.key().startsWith(place + "/") && !entry.key().endsWith("/")) {
-                put(tree, entry.key().substring(place.length() + 1).split("/", -1), text);
-                found = true;
+            if (isAffectedBy(entry.key())) {
+                put(root, segments(entry.key()), new String(entry.value(), StandardCharsets.UTF_8));
             }
         }
-        return found ? tree : null;
+        Object tree = root.isEmpty() ? null : root;
+        for (String segment : path) {
+            if (tree == null || !(Composite.opened(tree, "") instanceof Map<?, ?> members)) {
+                return null;
+            }
+            String name = Names.find(members.keySet(), segment, "");
+            tree = name == null ? null : members.get(name);
+        }
+        return tree;
     }
 
-    private static void put(Map<String, @Nullable Object> tree, String[] path, String text) {
-        Map<String, @Nullable Object> level = tree;
-        for (int i = 0; i < path.length - 1; i++) {
-            level = levelBelow(level, path[i]);
+    private void put(Map<Object, @Nullable Object> root, String[] segments, String text) {
+        Map<Object, @Nullable Object> level = root;
+        for (int i = 0; i < segments.length - 1; i++) {
+            Object parent = level.get(segments[i]);
+            Map<Object, @Nullable Object> children = new LinkedHashMap<>();
+            if (parent != null && Composite.opened(parent, "") instanceof Map<?, ?> members) {
+                children.putAll(members);
+            } else if (parent != null && !parent.equals("") && i + 1 >= path.size()) {
+                throw new JsonException(segments[i] + " has keys below it, but its own value is not an object");
+            }
+            level.put(segments[i], children);
+            level = children;
         }
-        level.put(path[path.length - 1], text);
-    }
-
-    private static Map<String, @Nullable Object> levelBelow(Map<String, @Nullable Object> level, String name) {
-        Map<String, @Nullable Object> below = new LinkedHashMap<>();
-        Object known = level.get(name);
-        Object opened = known instanceof String text && text.startsWith("{") ? JsonText.read(text) : known;
-        if (opened instanceof Map<?, ?> members) {
-            members.forEach((member, value) -> below.put(String.valueOf(member), value));
-        }
-        level.put(name, below);
-        return below;
+        level.put(segments[segments.length - 1], text);
     }
 }

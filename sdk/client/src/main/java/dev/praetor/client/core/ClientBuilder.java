@@ -1,19 +1,30 @@
 package dev.praetor.client.core;
 
+import dev.praetor.client.Metrics;
 import dev.praetor.client.PraetorClient;
+import dev.praetor.client.admin.Login;
+import dev.praetor.client.configuration.ValueCache;
+import dev.praetor.client.context.Cluster;
+import dev.praetor.client.context.OpenResources;
 import dev.praetor.client.http.Address;
 import dev.praetor.client.http.Addresses;
 import dev.praetor.client.http.Agents;
 import dev.praetor.client.http.Calls;
 import dev.praetor.client.http.Exchanges;
+import dev.praetor.client.http.MetricsReporter;
 import dev.praetor.client.http.Reachability;
+import dev.praetor.client.http.Request;
+import dev.praetor.client.http.RetryPolicy;
 import dev.praetor.client.http.Token;
+import dev.praetor.client.http.Transport;
+import dev.praetor.client.http.TransportSettings;
 import dev.praetor.client.http.Transports;
 import dev.praetor.client.time.ClientThread;
 import dev.praetor.client.time.DaemonThreadFactory;
 import dev.praetor.client.time.RealThread;
 import dev.praetor.client.time.Workers;
 import dev.praetor.client.tls.PemFiles;
+import dev.praetor.client.tls.TlsSettings;
 import dev.praetor.client.watch.LastKnown;
 import dev.praetor.client.watch.WatchLoops;
 import java.nio.file.Path;
@@ -21,8 +32,10 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -37,22 +50,33 @@ public final class ClientBuilder implements PraetorClient.Builder {
 
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
 
-    private List<Address> addresses;
+    private final Environment environment;
+    private List<Address> addresses = List.of();
     private Supplier<String> token;
+
+    /** If set, {@link #token} supplies the bearer token for this auth method. */
+    private @Nullable String authMethod;
+
     private @Nullable SSLContext tls;
+
+    /** The files that {@link #tls} was loaded from, if any. */
+    private @Nullable TlsSettings pemFiles;
+
+    private String serverName = "";
     private Duration limit = Duration.ofSeconds(5);
     private @Nullable Path lastKnown;
     private @Nullable Executor listeners;
+    private MetricsReporter metrics = MetricsReporter.NONE;
 
-    /** Takes the defaults from the environment. */
+    /** Takes the defaults from the process's environment. */
     public ClientBuilder() {
-        addresses = List.of(Address.parse(environment("CONSUL_HTTP_ADDR", "127.0.0.1:8500")));
-        token = () -> environment("CONSUL_HTTP_TOKEN", "");
+        this(System.getenv());
     }
 
-    private static String environment(String name, String otherwise) {
-        String value = System.getenv(name);
-        return value == null || value.isEmpty() ? otherwise : value;
+    /** Takes the defaults from the given environment variables. A variable that a setter overrides is never read. */
+    public ClientBuilder(Map<String, String> variables) {
+        environment = new Environment(variables);
+        token = environment::token;
     }
 
     @Override
@@ -74,23 +98,55 @@ public final class ClientBuilder implements PraetorClient.Builder {
     @Override
     public ClientBuilder token(Supplier<String> source) {
         token = source;
+        authMethod = null;
+        return this;
+    }
+
+    @Override
+    public ClientBuilder tokenFile(Path file) {
+        return token(() -> Environment.readToken(file));
+    }
+
+    @Override
+    public ClientBuilder login(String method, Supplier<String> bearerToken) {
+        token = bearerToken;
+        authMethod = method;
         return this;
     }
 
     @Override
     public ClientBuilder tls(SSLContext context) {
         tls = context;
+        pemFiles = null;
         return this;
     }
 
     @Override
     public ClientBuilder tls(Path authorities) {
-        return tls(PemFiles.context(authorities));
+        return tls(new TlsSettings(List.of(authorities), null, null, "", true));
     }
 
     @Override
     public ClientBuilder tls(Path authorities, Path certificate, Path key) {
-        return tls(PemFiles.context(authorities, certificate, key));
+        return tls(new TlsSettings(List.of(authorities), certificate, key, "", true));
+    }
+
+    private ClientBuilder tls(TlsSettings files) {
+        tls = files.load();
+        pemFiles = files;
+        return this;
+    }
+
+    @Override
+    public ClientBuilder tlsServerName(String name) {
+        serverName = name;
+        return this;
+    }
+
+    @Override
+    public ClientBuilder metrics(Metrics listener) {
+        metrics = new MetricsReporter(listener);
+        return this;
     }
 
     @Override
@@ -126,29 +182,65 @@ public final class ClientBuilder implements PraetorClient.Builder {
      * @param endOfThread called once the client is closed and no longer needs the thread
      */
     public PraetorClient build(ClientThread thread, Runnable endOfThread) {
+        Addresses targets = new Addresses(addresses.isEmpty() ? List.of(environment.address()) : addresses);
+        TransportSettings settings = transportSettings(targets);
         ExecutorService workers = Workers.start();
-        Exchanges exchanges = new Exchanges(thread, new Transports(tlsOrNone(), workers), new Token(token, workers));
-        Agents agents = new Agents(thread, exchanges, new Addresses(addresses), new Reachability(thread), limit);
+        String method = authMethod;
+        // Reading the token may fail, so it comes before the transport starts its threads.
+        Token initial = new Token(method == null ? token : () -> "", workers);
+        Transport transport = new Transports(settings, workers);
+        Exchanges direct = new Exchanges(thread, transport, initial, metrics);
+        Exchanges exchanges = direct;
+        if (method != null) {
+            Calls anonymous = new Calls(new Agents(thread, direct, targets, new Reachability(thread), limit));
+            exchanges = new Exchanges(
+                    thread, transport, Token.ofLogin(new Login(anonymous, method, token), workers), metrics);
+        }
+        Agents agents = new Agents(thread, exchanges, targets, new Reachability(thread), limit);
         LastKnown known = new LastKnown(lastKnown, thread, workers, InstantSource.system());
         WatchLoops loops = new WatchLoops(agents, known, new Random());
         Executor listenerExecutor = listeners == null ? oneThread() : listeners;
         OpenResources belongings = new OpenResources();
-        Cluster cluster = new Cluster(agents, new Calls(agents), loops, listenerExecutor, workers, belongings, "");
-        return new ConnectedClient(cluster, () -> {
+        Cluster cluster =
+                new Cluster(agents, new Calls(agents), loops, listenerExecutor, workers, belongings, "", false);
+        return new ConnectedClient(cluster, new ValueCache(), new ConcurrentHashMap<>(), () -> {
             belongings.giveBack(RELEASE_TIMEOUT);
             loops.close();
-            exchanges.close();
+            logOut(agents);
+            agents.exchanges().close();
+            direct.close();
             workers.shutdownNow();
             thread.execute(endOfThread);
         });
     }
 
-    /**
-     * Uses an empty trust store if no address is {@code https}, because loading the JVM's CAs would dominate startup.
-     */
-    private @Nullable SSLContext tlsOrNone() {
-        boolean needed = addresses.stream().anyMatch(Address::isSecure);
-        return tls == null && !needed ? PemFiles.trustingNobody() : tls;
+    /** Deletes the token of a login. If that fails, the token remains until it expires. */
+    private static void logOut(Agents agents) {
+        if (agents.exchanges().token().endLogin()) {
+            new Calls(agents)
+                    .begin(new Request("POST", "/v1/acl/logout", new byte[0]), RetryPolicy.NEVER)
+                    .handle((response, failure) -> true)
+                    .completeOnTimeout(false, RELEASE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        }
+    }
+
+    private TransportSettings transportSettings(Addresses targets) {
+        String authorization = environment.authorization();
+        if (!targets.anySecure()) {
+            // Loading the JVM's CAs would dominate startup.
+            return new TransportSettings(PemFiles.trustingNobody(), true, authorization);
+        }
+        if (tls != null && serverName.isEmpty()) {
+            return new TransportSettings(tls, true, authorization);
+        }
+        if (tls != null && pemFiles == null) {
+            throw new IllegalArgumentException("tlsServerName cannot be combined with an SSLContext. Use PEM files.");
+        }
+        TlsSettings files = pemFiles == null ? environment.tls() : pemFiles;
+        TlsSettings named = serverName.isEmpty() ? files : files.withServerName(serverName);
+        return new TransportSettings(
+                named.equals(TlsSettings.DEFAULT) ? null : named.load(), named.verifiesHost(), authorization);
     }
 
     /** Returns a single-thread executor whose thread exits when idle. */

@@ -1,25 +1,45 @@
 package dev.praetor.client.core;
 
+import dev.praetor.client.Acl;
+import dev.praetor.client.ConfigEntries;
 import dev.praetor.client.Configuration;
+import dev.praetor.client.Events;
 import dev.praetor.client.Keys;
 import dev.praetor.client.Locks;
+import dev.praetor.client.Nodes;
 import dev.praetor.client.PraetorClient;
+import dev.praetor.client.PreparedQueries;
+import dev.praetor.client.RawResponse;
+import dev.praetor.client.Registration;
 import dev.praetor.client.Services;
 import dev.praetor.client.Transaction;
+import dev.praetor.client.admin.ClientAcl;
+import dev.praetor.client.admin.ClientConfigEntries;
+import dev.praetor.client.admin.ClientEvents;
+import dev.praetor.client.admin.ClientQueries;
 import dev.praetor.client.configuration.ClientConfiguration;
+import dev.praetor.client.configuration.ValueCache;
+import dev.praetor.client.context.Cluster;
+import dev.praetor.client.http.AgentResponse;
+import dev.praetor.client.http.Request;
+import dev.praetor.client.http.RetryPolicy;
 import dev.praetor.client.keys.ClientKeys;
 import dev.praetor.client.keys.ClientTransaction;
 import dev.praetor.client.locks.ClientLocks;
+import dev.praetor.client.services.ClientNodes;
 import dev.praetor.client.services.ClientServices;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * A client, or a view of it for another datacenter. Immutable.
+ * A client, or a view of it for another datacenter or for stale reads. Thread-safe.
  *
+ * @param registrations the open registrations by service ID
  * @param end the close action; a no-op for a view
  */
-record ConnectedClient(Cluster cluster, Runnable end) implements PraetorClient {
+record ConnectedClient(Cluster cluster, ValueCache values, Map<String, Registration> registrations, Runnable end)
+        implements PraetorClient {
 
     @Override
     public Keys keys() {
@@ -28,17 +48,57 @@ record ConnectedClient(Cluster cluster, Runnable end) implements PraetorClient {
 
     @Override
     public Services services() {
-        return new ClientServices(cluster);
+        return new ClientServices(cluster, registrations);
     }
 
     @Override
     public Configuration configuration(String prefix) {
-        return new ClientConfiguration(cluster, prefix);
+        return new ClientConfiguration(cluster, values, prefix);
     }
 
     @Override
     public Locks locks() {
-        return new ClientLocks(cluster);
+        return new ClientLocks(cluster.withStale(false));
+    }
+
+    @Override
+    public Nodes nodes() {
+        return new ClientNodes(cluster);
+    }
+
+    @Override
+    public Events events() {
+        return new ClientEvents(cluster);
+    }
+
+    @Override
+    public PreparedQueries queries() {
+        return new ClientQueries(cluster);
+    }
+
+    @Override
+    public ConfigEntries configEntries() {
+        return new ClientConfigEntries(cluster);
+    }
+
+    @Override
+    public Acl acl() {
+        return new ClientAcl(cluster);
+    }
+
+    @Override
+    public RawResponse request(String method, String path, byte[] body) {
+        // Both are written to the request line as they are. The message omits the path, which may contain a token.
+        if (!method.matches("[A-Z]+")
+                || !path.matches("/[\\w.~:/?@!$&'()*+,;=%-]*")
+                || path.matches(".*%(?!\\p{XDigit}{2}).*")) {
+            throw new IllegalArgumentException(
+                    "Expected an uppercase method and a percent-encoded path, such as GET /v1/agent/members?wan.");
+        }
+        Request request = cluster.there(new Request(method, path, body.clone()));
+        AgentResponse response =
+                cluster.calls().callRaw(request, request.isRead() ? RetryPolicy.ALWAYS : RetryPolicy.NEVER);
+        return new RawResponse(response.status(), response.headers(), response.body());
     }
 
     @Override
@@ -53,7 +113,12 @@ record ConnectedClient(Cluster cluster, Runnable end) implements PraetorClient {
 
     @Override
     public PraetorClient datacenter(String name) {
-        return new ConnectedClient(cluster.in(name), () -> {});
+        return new ConnectedClient(cluster.in(name), values, registrations, () -> {});
+    }
+
+    @Override
+    public PraetorClient stale() {
+        return new ConnectedClient(cluster.withStale(true), values, registrations, () -> {});
     }
 
     @Override

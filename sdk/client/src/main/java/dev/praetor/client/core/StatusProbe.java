@@ -2,6 +2,7 @@ package dev.praetor.client.core;
 
 import dev.praetor.client.PraetorClient.Status;
 import dev.praetor.client.PraetorException;
+import dev.praetor.client.context.Cluster;
 import dev.praetor.client.http.Agents;
 import dev.praetor.client.http.Calls;
 import dev.praetor.client.http.Request;

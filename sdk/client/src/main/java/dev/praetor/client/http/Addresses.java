@@ -10,11 +10,16 @@ public final class Addresses {
 
     /** Starts with the first address as the preferred one. */
     public Addresses(List<Address> all) {
-        this.all = List.copyOf(all);
+        this.all = all.stream().distinct().toList();
     }
 
     public int size() {
         return all.size();
+    }
+
+    /** Returns whether any address uses TLS. */
+    public boolean anySecure() {
+        return all.stream().anyMatch(Address::isSecure);
     }
 
     /** Returns the index of the address that responded last, initially 0. */

@@ -3,12 +3,14 @@ package dev.praetor.client.http;
 import dev.praetor.client.RefusedException;
 import dev.praetor.client.UncertainException;
 import dev.praetor.client.UnreadableException;
+import dev.praetor.client.json.Fields;
 import dev.praetor.client.json.JsonException;
 import dev.praetor.client.json.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +34,17 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
         return new String(body, StandardCharsets.UTF_8).stripTrailing();
     }
 
-    /** The start of the body, for messages. */
-    String excerpt() {
-        String text = text();
+    /** Returns a copy whose body does not contain a secret. */
+    public AgentResponse without(String secret) {
+        return secret.isEmpty() || !text().contains(secret)
+                ? this
+                : new AgentResponse(
+                        status, headers, text().replace(secret, "<hidden>").getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the start of the body, without tokens, for messages. */
+    public String excerpt() {
+        String text = text().replaceAll("(\"(?:SecretID|Token)\"\\s*:\\s*\")[^\"]*", "$1<hidden>");
         return text.length() <= EXCERPT_LENGTH ? text : text.substring(0, EXCERPT_LENGTH) + "…";
     }
 
@@ -59,6 +69,38 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
         throw unreadable();
     }
 
+    /** Returns the objects in the body of a successful read of a list. */
+    public List<Fields> objects() {
+        return list().stream().map(Fields::of).toList();
+    }
+
+    /**
+     * Returns the body of a successful response that contains an object.
+     *
+     * @throws UnreadableException if it is anything else; the message omits the body, which may contain a token
+     */
+    public Fields object() {
+        if (status == 200 && json() instanceof Map<?, ?> fields) {
+            return new Fields(fields);
+        }
+        throw new UnreadableException("Unexpected response (" + this + "): not a JSON object." + CHECK_ADDRESS);
+    }
+
+    /** Returns whether the agent says that ACLs removed results. */
+    public boolean isFiltered() {
+        return header("x-consul-results-filtered-by-acls").equals("true");
+    }
+
+    /** Returns whether a read found no key or an empty list. */
+    public boolean isEmpty() {
+        return status == 404 || body.length < 8 && (text().equals("[]") || text().equals("{}"));
+    }
+
+    /** Returns whether the token of the request has expired or was deleted. */
+    public boolean isUnknownToken() {
+        return status == 403 && text().contains("ACL not found");
+    }
+
     /** Whether it has the headers that an agent adds to a query's result. A proxy's own responses lack them. */
     public boolean hasQueryHeaders() {
         return headers.containsKey("x-consul-index") || headers.containsKey("x-consul-knownleader");
@@ -81,12 +123,32 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
         throw refused(request);
     }
 
+    /** Throws unless this is an agent's confirmation of a write: status 200 with no body, {@code true} or {@code {}}. */
+    public void confirm(Request request) {
+        if (!Set.of("", "true", "{}").contains(orRefused(request).text())) {
+            throw unconfirmed(request);
+        }
+    }
+
+    /** Returns whether an agent, as opposed to a proxy, says that the object of the request does not exist. */
+    public boolean isNotFound() {
+        return status == 404 && (isFromAgent() || hasQueryHeaders());
+    }
+
+    /** Agents add this header to every response of a known endpoint. */
+    boolean isFromAgent() {
+        return headers.containsKey("x-consul-default-acl-policy");
+    }
+
     /** Returns an exception that carries the agent's error message. */
     public RefusedException refused(Request request) {
         String advice = switch (status) {
             case 403 -> " Use an ACL token with the required permissions.";
-            case 200, 404 -> CHECK_ADDRESS;
-            default -> "";
+            case 200, 404 -> isNotFound() ? "" : CHECK_ADDRESS;
+            default ->
+                text().contains(ServerFailure.NO_PATH)
+                        ? " Check the datacenter name, and that the datacenters are joined."
+                        : "";
         };
         return new RefusedException(request + " returned " + status + ": " + excerpt() + "." + advice);
     }
@@ -102,9 +164,12 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
                 request + " was not confirmed; the response was " + status + ": " + excerpt() + "." + CHECK_ADDRESS);
     }
 
-    /** Returns whether the status and body equal those of another response, ignoring the index. */
+    /** Returns whether another response has the same result, ignoring the index. */
     public boolean saysTheSame(@Nullable AgentResponse other) {
-        return other != null && status == other.status && Arrays.equals(body, other.body);
+        return other != null
+                && status == other.status
+                && isFiltered() == other.isFiltered()
+                && Arrays.equals(body, other.body);
     }
 
     @Override

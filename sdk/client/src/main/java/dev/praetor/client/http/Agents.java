@@ -2,6 +2,7 @@ package dev.praetor.client.http;
 
 import dev.praetor.client.time.ClientThread;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The connection state shared by calls, watches and registrations.
@@ -11,4 +12,9 @@ import java.time.Duration;
  * @param limit the timeout of one call
  */
 public record Agents(
-        ClientThread thread, Exchanges exchanges, Addresses addresses, Reachability contact, Duration limit) {}
+        ClientThread thread, Exchanges exchanges, Addresses addresses, Reachability contact, Duration limit) {
+    /** Returns a copy that uses only one agent and tracks its reachability separately. */
+    public Agents only(Address address) {
+        return new Agents(thread, exchanges, new Addresses(List.of(address)), new Reachability(thread), limit);
+    }
+}

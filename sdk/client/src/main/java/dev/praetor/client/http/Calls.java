@@ -2,12 +2,16 @@ package dev.praetor.client.http;
 
 import dev.praetor.client.EndedException;
 import dev.praetor.client.PraetorException;
+import dev.praetor.client.RefusedException;
 import dev.praetor.client.UncertainException;
 import dev.praetor.client.UnreachableException;
 import dev.praetor.client.time.ClientThread;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -44,7 +48,7 @@ public final class Calls {
     }
 
     /**
-     * Sends a request and waits for a response. Server errors and 429 count as no response.
+     * Sends a request and waits for a response. Temporary server errors and 429 count as no response.
      *
      * @throws PraetorException if there is no response or the thread is interrupted
      */
@@ -78,7 +82,15 @@ public final class Calls {
 
     /** Sends a request asynchronously. Cancelling the future aborts it. */
     public CompletableFuture<AgentResponse> begin(Request request, RetryPolicy repeat) {
-        Call call = new Call(request, repeat);
+        return begin(new Call(request, repeat, false));
+    }
+
+    /** Like {@link #call}, but returns a response with any status instead of retrying. */
+    public AgentResponse callRaw(Request request, RetryPolicy repeat) {
+        return await(begin(new Call(request, repeat, true)));
+    }
+
+    private CompletableFuture<AgentResponse> begin(Call call) {
         exchanges.endAtClose(call.result);
         thread.execute(call::next);
         return call.result;
@@ -93,16 +105,24 @@ public final class Calls {
         private final long began = thread.nanoTime();
         private final int first = addresses.latest();
         private final Map<Address, String> failures = new LinkedHashMap<>();
+        private final Set<Address> misconfigured = new HashSet<>();
+        private final boolean raw;
+        private boolean responded;
         private int attempts;
         private boolean repeated;
 
-        Call(Request request, RetryPolicy repeat) {
+        Call(Request request, RetryPolicy repeat, boolean raw) {
+            this.raw = raw;
             this.request = request;
             this.repeat = repeat;
         }
 
         void next() {
             if (result.isDone()) {
+                return;
+            }
+            if (attempts > 0 && left().compareTo(Duration.ZERO) <= 0) {
+                result.completeExceptionally(gaveUp(repeated));
                 return;
             }
             int number = first + attempts;
@@ -114,7 +134,8 @@ public final class Calls {
             Futures.whenDone(sent, (answer, failure) -> {
                 if (failure != null) {
                     failed(number, Failures.unwrapped(failure));
-                } else if (answer.status() >= 500 || answer.status() == 429) {
+                } else if (!raw && ServerFailure.isTemporary(request, answer)) {
+                    responded = true;
                     failed(number, new ServerFailure(answer));
                 } else {
                     addresses.answered(number);
@@ -125,7 +146,8 @@ public final class Calls {
         }
 
         private Duration left() {
-            return limit.minus(thread.since(began));
+            Duration left = limit.minus(thread.since(began));
+            return left.isNegative() ? Duration.ZERO : left;
         }
 
         private void failed(int number, Throwable failure) {
@@ -134,8 +156,18 @@ public final class Calls {
                 return;
             }
             contact.lost();
-            failures.put(addresses.get(number), Failures.words(failure));
+            Address address = addresses.get(number);
+            RefusedException permanent = Failures.permanent(address, failure);
+            if (permanent != null && misconfigured.add(address) && misconfigured.size() == addresses.size()) {
+                result.completeExceptionally(repeated ? gaveUp(true) : permanent);
+                return;
+            }
+            // The last attempt gets only the remaining time, so its timeout must not hide an earlier cause.
+            if (!(failure instanceof HttpTimeoutException) || !failures.containsKey(address)) {
+                failures.put(address, Failures.words(failure));
+            }
             boolean uncertain = repeat != RetryPolicy.ALWAYS
+                    && permanent == null
                     && !Failures.neverSent(failure)
                     && !(failure instanceof ServerFailure answered && answered.didNothing());
             if (uncertain && (repeat == RetryPolicy.NEVER || repeated)) {
@@ -154,11 +186,14 @@ public final class Calls {
         }
 
         private PraetorException gaveUp(boolean uncertain) {
-            return uncertain
-                    ? new UncertainException(
-                            request + " may have been applied: " + failures() + ". Read the key before retrying.")
-                    : new UnreachableException(
-                            "No agent responded (" + failures() + "). Start an agent, or set CONSUL_HTTP_ADDR.");
+            if (uncertain) {
+                return new UncertainException(
+                        request + " may have been applied: " + failures() + ". Read the key before retrying.");
+            }
+            return new UnreachableException(
+                    responded
+                            ? "The cluster is unavailable (" + failures() + "). Retry later."
+                            : "No agent responded (" + failures() + "). Start an agent, or set CONSUL_HTTP_ADDR.");
         }
 
         private String failures() {

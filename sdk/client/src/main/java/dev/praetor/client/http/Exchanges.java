@@ -1,6 +1,7 @@
 package dev.praetor.client.http;
 
 import dev.praetor.client.EndedException;
+import dev.praetor.client.RefusedException;
 import dev.praetor.client.time.ClientThread;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
@@ -20,16 +21,26 @@ public final class Exchanges implements AutoCloseable {
     private final ClientThread thread;
     private final Transport transport;
     private final Token token;
+    private final MetricsReporter metrics;
     /** The abort actions of the pending requests. */
     private final Set<Runnable> open = ConcurrentHashMap.newKeySet();
 
     private volatile boolean closed;
 
     /** Takes ownership of the transport and closes it on {@link #close}. */
-    public Exchanges(ClientThread thread, Transport transport, Token token) {
+    public Exchanges(ClientThread thread, Transport transport, Token token, MetricsReporter metrics) {
+        this.metrics = metrics;
         this.thread = thread;
         this.transport = transport;
         this.token = token;
+    }
+
+    public Token token() {
+        return token;
+    }
+
+    public MetricsReporter metrics() {
+        return metrics;
     }
 
     /** Sends a request. Cancelling the future closes the connection. */
@@ -41,8 +52,37 @@ public final class Exchanges implements AutoCloseable {
                 () -> result.completeExceptionally(
                         new HttpTimeoutException("no response within " + limit.toMillis() + " ms")));
         Futures.whenDone(result, (answer, failure) -> timer.cancel());
-        begin(address, request, token.secret(), true, result);
+        Futures.whenDone(token.secret(), (secret, failure) -> {
+            if (failure == null) {
+                begin(address, request, secret, true, result);
+            } else {
+                thread.execute(() -> result.completeExceptionally(loginFailure(failure)));
+            }
+        });
         return result;
+    }
+
+    /** An unavailable cluster may accept a later login. Any other failure is permanent. */
+    private static Throwable loginFailure(Throwable failure) {
+        Throwable cause = Failures.unwrapped(failure);
+        return cause instanceof RefusedException
+                        || cause instanceof EndedException
+                        || !(cause instanceof Exception temporary)
+                ? cause
+                : new NotSentException(temporary);
+    }
+
+    /** Skips blocking queries, whose duration says nothing about latency. */
+    private void measure(Request request, CompletableFuture<AgentResponse> sent, long began) {
+        if (!request.has("wait")) {
+            Futures.whenDone(
+                    sent,
+                    (response, failure) -> metrics.report(listener -> listener.requestCompleted(
+                            request.method(),
+                            request.endpoint(),
+                            failure == null ? response.status() : 0,
+                            thread.since(began))));
+        }
     }
 
     /** Fails a future with an {@link EndedException} when the client is closed, or immediately if it already is. */
@@ -61,6 +101,10 @@ public final class Exchanges implements AutoCloseable {
             String secret,
             boolean mayRenew,
             CompletableFuture<AgentResponse> result) {
+        if (result.isDone()) {
+            return;
+        }
+        long began = thread.nanoTime();
         CompletableFuture<AgentResponse> sent;
         try {
             sent = transport.send(address, request, secret);
@@ -68,16 +112,18 @@ public final class Exchanges implements AutoCloseable {
             result.completeExceptionally(new NotSentException(refused));
             return;
         }
+        measure(request, sent, began);
         Futures.whenDone(result, (answer, failure) -> sent.cancel(true));
         Futures.whenDone(
                 sent,
                 (answer, failure) -> thread.execute(() -> {
                     if (failure != null) {
                         result.completeExceptionally(failure);
-                    } else if (answer.status() == 403 && mayRenew) {
+                    } else if (mayRenew && token.mayResolve(request, answer)) {
                         renew(address, request, secret, answer, result);
                     } else {
-                        result.complete(answer);
+                        // A proxy's error page may echo the request headers.
+                        result.complete(answer.status() >= 400 ? answer.without(secret) : answer);
                     }
                 }));
     }
@@ -90,11 +136,13 @@ public final class Exchanges implements AutoCloseable {
             CompletableFuture<AgentResponse> result) {
         Futures.whenDone(
                 token.renew(refused),
-                (changed, failure) -> thread.execute(() -> {
-                    if (failure == null && changed) {
-                        begin(address, request, token.secret(), false, result);
+                (secret, failure) -> thread.execute(() -> {
+                    if (failure == null && !secret.equals(refused)) {
+                        begin(address, request, secret, false, result);
+                    } else if (failure != null && token.isLogin()) {
+                        result.completeExceptionally(loginFailure(failure));
                     } else {
-                        result.complete(refusal);
+                        result.complete(refusal.without(refused));
                     }
                 }));
     }

@@ -1,11 +1,15 @@
 package dev.praetor.client.http;
 
+import dev.praetor.client.RefusedException;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.CertificateException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
 
 /** Classifies and describes transport failures. */
 public final class Failures {
@@ -25,6 +29,37 @@ public final class Failures {
                 || failure instanceof SSLHandshakeException
                 || failure instanceof UnresolvedAddressException
                 || failure instanceof NotSentException;
+    }
+
+    /** Returns the exception for a failure that retrying cannot resolve, or null if the failure may be temporary. */
+    public static @Nullable RefusedException permanent(Address address, Throwable failure) {
+        if (failure instanceof RefusedException loginFailed) {
+            return loginFailed;
+        }
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            String advice = advice(cause);
+            if (advice != null) {
+                return new RefusedException("Cannot connect to " + address + ": " + words(cause) + ". " + advice);
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable String advice(Throwable cause) {
+        String message = String.valueOf(cause.getMessage());
+        if (cause instanceof CertificateException) {
+            return cause.getCause() == null && !message.contains("trust")
+                    ? "Use an address that the agent's certificate names, or set CONSUL_TLS_SERVER_NAME."
+                    : "Pass the CA of the agent's certificate to tls(…), or set CONSUL_CACERT.";
+        }
+        if (cause instanceof SSLException && message.matches("(?s).*fatal alert: \\w*(certificate|unknown_ca).*")) {
+            return "The agent requires a client certificate from its CA. Pass one to tls(…), or set"
+                    + " CONSUL_CLIENT_CERT and CONSUL_CLIENT_KEY.";
+        }
+        if (cause instanceof SSLException && message.matches("(?si).*(unrecognized (SSL|record)|plaintext).*")) {
+            return "This port does not use TLS. Use http://, or the agent's HTTPS port.";
+        }
+        return message.equals(Transports.INVALID_TOKEN) ? "Correct the token." : null;
     }
 
     /** Returns a short description for use in a message. */

@@ -1,6 +1,10 @@
 package dev.praetor.client.http;
 
+import dev.praetor.client.json.JsonText;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * An HTTP request, independent of the agent and the token.
@@ -9,6 +13,9 @@ import java.nio.charset.StandardCharsets;
  * @param body empty for reads
  */
 public record Request(String method, String target, byte[] body) {
+
+    private static final Pattern ENDPOINT =
+            Pattern.compile("/v1/(?:(?:kv|query|config)(?![a-z-])|[a-z-]+(?:/[a-z-]+)?)");
 
     public static Request get(String path) {
         return new Request("GET", path, new byte[0]);
@@ -51,12 +58,57 @@ public record Request(String method, String target, byte[] body) {
         return out.toString();
     }
 
-    boolean isRead() {
+    /** Returns a request with a JSON body. */
+    public static Request json(String method, String path, Object tree) {
+        return new Request(method, path, JsonText.write(tree).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Percent-encodes a name or ID that ends a path.
+     *
+     * @throws IllegalArgumentException if it is empty, which would address a different endpoint
+     */
+    public static String segment(String name) {
+        if (name.isEmpty()) {
+            throw new IllegalArgumentException("The name or ID must not be empty.");
+        }
+        return encoded(name);
+    }
+
+    /** Returns a copy with the datacenter and consistency parameters of another request. */
+    public Request routedLike(Request other) {
+        Request routed = this;
+        for (String parameter : other.parameters()) {
+            if (parameter.equals("stale") || parameter.startsWith("dc=")) {
+                routed = routed.with(parameter, "");
+            }
+        }
+        return routed;
+    }
+
+    private List<String> parameters() {
+        int query = target.indexOf('?');
+        return query < 0 ? List.of() : List.of(target.substring(query + 1).split("&", -1));
+    }
+
+    /** Returns whether the query string contains a parameter. */
+    public boolean has(String parameter) {
+        return parameters().stream().anyMatch(each -> each.equals(parameter) || each.startsWith(parameter + "="));
+    }
+
+    /** Returns the path without names, IDs and parameters, such as {@code /v1/kv} or {@code /v1/health/service}. */
+    String endpoint() {
+        Matcher endpoint = ENDPOINT.matcher(target);
+        return endpoint.lookingAt() ? endpoint.group() : "/";
+    }
+
+    public boolean isRead() {
         return method.equals("GET");
     }
 
+    /** Hides a token in the query, and the ID of a token, which a caller may have confused with its secret. */
     @Override
     public String toString() {
-        return method + " " + target;
+        return method + " " + target.replaceAll("([?&]token=|/acl/token/(?!self))[^&?]*", "$1<hidden>");
     }
 }

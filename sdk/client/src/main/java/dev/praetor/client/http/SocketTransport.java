@@ -15,7 +15,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class SocketTransport implements Transport {
 
-    private final @Nullable SSLContext tls;
+    private final TransportSettings settings;
     private final Executor threads;
 
-    /** @param tls null for the JVM's CAs and no client certificate */
-    SocketTransport(@Nullable SSLContext tls, Executor threads) {
-        this.tls = tls;
+    SocketTransport(TransportSettings settings, Executor threads) {
+        this.settings = settings;
         this.threads = threads;
     }
 
@@ -37,14 +35,16 @@ final class SocketTransport implements Transport {
     public CompletableFuture<AgentResponse> send(Address address, Request request, String token) {
         byte[] head = head(address, request, token);
         Exchange exchange = new Exchange();
-        threads.execute(() -> exchange.run(address, tls, head, request.body()));
+        threads.execute(() -> exchange.run(address, settings, head, request.body()));
         return exchange;
     }
 
-    private static byte[] head(Address address, Request request, String token) {
+    private byte[] head(Address address, Request request, String token) {
+        StringBuilder credentials = new StringBuilder();
+        settings.headers(token).forEach((name, value) -> credentials.append(name + ": " + value + "\r\n"));
         String head = request.method() + " " + address.prefix() + request.target() + " HTTP/1.1\r\nHost: "
                 + address.authority() + "\r\nConnection: close\r\nContent-Length: " + request.body().length
-                + "\r\n" + (token.isEmpty() ? "" : "X-Consul-Token: " + token + "\r\n") + "\r\n";
+                + "\r\n" + credentials + "\r\n";
         return head.getBytes(StandardCharsets.UTF_8);
     }
 
@@ -55,9 +55,9 @@ final class SocketTransport implements Transport {
 
         private volatile @Nullable SocketChannel connection;
 
-        void run(Address address, @Nullable SSLContext tls, byte[] head, byte[] body) {
+        void run(Address address, TransportSettings settings, byte[] head, byte[] body) {
             try {
-                Streams streams = connect(address, tls);
+                Streams streams = connect(address, settings);
                 OutputStream out = new BufferedOutputStream(streams.out());
                 out.write(head);
                 out.write(body);
@@ -70,7 +70,7 @@ final class SocketTransport implements Transport {
             }
         }
 
-        private Streams connect(Address address, @Nullable SSLContext tls) throws NotSentException {
+        private Streams connect(Address address, TransportSettings settings) throws NotSentException {
             try {
                 SocketChannel channel =
                         address.isSocket() ? SocketChannel.open(StandardProtocolFamily.UNIX) : SocketChannel.open();
@@ -84,8 +84,9 @@ final class SocketTransport implements Transport {
                 }
                 channel.connect(new InetSocketAddress(address.host(), address.port()));
                 channel.socket().setTcpNoDelay(true);
-                Socket socket =
-                        address.isSecure() ? SocketTls.secure(channel.socket(), address.host(), tls) : channel.socket();
+                Socket socket = address.isSecure()
+                        ? SocketTls.secure(channel.socket(), address.host(), settings)
+                        : channel.socket();
                 return new Streams(socket.getInputStream(), socket.getOutputStream());
             } catch (IOException | RuntimeException failure) {
                 throw new NotSentException(failure);

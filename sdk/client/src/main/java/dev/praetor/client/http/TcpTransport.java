@@ -15,26 +15,26 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
-import org.jspecify.annotations.Nullable;
 
 /** HTTP/1.1 over TCP and TLS, using the JDK's client. */
 final class TcpTransport implements Transport {
 
     private final HttpClient http;
+    private final TransportSettings settings;
 
     /**
      * Uses one thread, which is enough for a thousand pending responses. The JDK's default executor would start sixty.
-     *
-     * @param tls null for the JVM's CAs and no client certificate
      */
-    TcpTransport(@Nullable SSLContext tls) {
+    TcpTransport(TransportSettings settings) {
         ThreadPoolExecutor thread = new ThreadPoolExecutor(
                 1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new DaemonThreadFactory("praetor-client-http"));
         thread.allowCoreThreadTimeOut(true);
         // With HTTP/2 enabled, the first request on each connection would offer an upgrade.
         HttpClient.Builder builder =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(thread);
-        http = (tls == null ? builder : builder.sslContext(tls)).build();
+        SSLContext tls = settings.tls();
+        this.http = (tls == null ? builder : builder.sslContext(tls)).build();
+        this.settings = settings;
     }
 
     @Override
@@ -43,9 +43,7 @@ final class TcpTransport implements Transport {
                 .method(
                         request.method(),
                         request.isRead() ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(request.body()));
-        if (!token.isEmpty()) {
-            builder.header("X-Consul-Token", token);
-        }
+        settings.headers(token).forEach(builder::header);
         CompletableFuture<HttpResponse<byte[]>> sent = http.sendAsync(builder.build(), BodyHandlers.ofByteArray());
         return new DependentFuture<>(sent, sent.thenApply(TcpTransport::answer));
     }

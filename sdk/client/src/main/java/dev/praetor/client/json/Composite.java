@@ -1,20 +1,39 @@
 package dev.praetor.client.json;
 
-/** Lets a list or object be given as a string that contains JSON, so that a single key can hold it. */
-final class Composite {
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 
+/** Lets a list or object be given as a string, so that a single key can hold it. */
+public final class Composite {
     private Composite() {}
 
-    static Object opened(Object tree, String place) {
-        if (tree instanceof String text && (text.startsWith("{") || text.startsWith("["))) {
-            try {
-                Object opened = JsonText.read(text);
-                return opened == null ? tree : opened;
-            } catch (JsonException noJson) {
-                throw place.isEmpty() ? noJson : new JsonException(place + ": " + noJson.getMessage());
-            }
+    /** Parses a string that contains a JSON or YAML object or list. Returns any other tree unchanged. */
+    public static Object opened(Object tree, String place) {
+        if (!(tree instanceof String text)) {
+            return tree;
         }
-        return tree;
+        try {
+            String bare = text.strip();
+            Object opened = bare.startsWith("{") || bare.startsWith("[") ? JsonText.read(bare) : YamlParser.read(text);
+            return opened instanceof Map || opened instanceof List ? opened : tree;
+        } catch (JsonException invalid) {
+            throw place.isEmpty() ? invalid : new JsonException(place + ": " + invalid.getMessage());
+        }
+    }
+
+    /** Like {@link #opened}, but a string that is neither a JSON nor a YAML list is split at its commas. */
+    static Object openedList(Object tree, String place) {
+        if (!(tree instanceof String text)) {
+            return tree;
+        }
+        String bare = text.strip();
+        if (bare.startsWith("[") || bare.startsWith("{") || bare.lines().anyMatch(YamlParser::isListItem)) {
+            return opened(tree, place);
+        }
+        return bare.isEmpty()
+                ? List.of()
+                : Arrays.stream(bare.split(",", -1)).map(String::strip).toList();
     }
 
     /** Returns the path of a member, such as {@code pool.size}. */

@@ -22,4 +22,7 @@ public interface JsonAdapter<T> {
     default @Nullable T absent() {
         return null;
     }
+
+    /** Adds the paths of a tree that {@link #read} has accepted to {@code usage}. */
+    default void inspect(Object tree, String place, FieldUsage usage) {}
 }

@@ -40,6 +40,25 @@ public final class JsonAdapters {
     }
 
     /**
+     * Returns the adapter for the type of a value. A list or set has the type of its first element, or holds strings
+     * if it is empty.
+     */
+    @SuppressWarnings("unchecked") // The adapter is chosen by the value's own class.
+    public static <T> JsonAdapter<T> like(T example) {
+        if (example instanceof Collection<?> elements) {
+            JsonAdapter<?> element =
+                    like(elements.isEmpty() ? "" : elements.iterator().next());
+            return (JsonAdapter<T>)
+                    (example instanceof Set ? setOf(element) : new ListAdapter<>(element, List::copyOf));
+        }
+        return of((Class<T>) (example instanceof Enum<?> constant ? constant.getDeclaringClass() : example.getClass()));
+    }
+
+    private static <E> JsonAdapter<Set<E>> setOf(JsonAdapter<E> element) {
+        return new ListAdapter<>(element, elements -> Collections.unmodifiableSet(new LinkedHashSet<>(elements)));
+    }
+
+    /**
      * Parses a stored string. Scalars need no quotes, so a manually written {@code 5s} equals {@code "5s"}.
      *
      * @throws JsonException if the string does not match the type; the message gives the path and the value
@@ -47,7 +66,7 @@ public final class JsonAdapters {
     public static <T> T read(JsonAdapter<T> form, String text) {
         String bare = text.strip();
         Object quoted = bare.startsWith("\"") ? JsonText.read(bare) : null;
-        return form.read(quoted == null ? bare : quoted, "", null);
+        return form.read(quoted != null ? quoted : form instanceof ScalarAdapter ? bare : text, "", null);
     }
 
     JsonAdapter<?> find(Type type) {
@@ -71,6 +90,9 @@ public final class JsonAdapters {
             form.findParts(this);
             return form;
         }
+        if (type == Map.class || type == List.class) {
+            return new TreeAdapter(type);
+        }
         if (type.isEnum()) {
             return enumeration(type);
         }
@@ -84,22 +106,21 @@ public final class JsonAdapters {
             return new ListAdapter<>(find(arguments[0]), List::copyOf);
         }
         if (raw == Set.class) {
-            return new ListAdapter<>(
-                    find(arguments[0]), elements -> Collections.unmodifiableSet(new LinkedHashSet<>(elements)));
+            return setOf(find(arguments[0]));
         }
         if (raw == Optional.class) {
             return new OptionalAdapter<>(find(arguments[0]));
         }
         if (raw == Map.class && arguments[0] == String.class) {
-            return new MapAdapter<>(find(arguments[1]));
+            return arguments[1] == Object.class ? new TreeAdapter(Map.class) : new MapAdapter<>(find(arguments[1]));
         }
         throw unknown(type);
     }
 
     private static IllegalArgumentException unknown(Type type) {
         return new IllegalArgumentException("Cannot map to JSON: " + type.getTypeName()
-                + ". Use records, lists, sets, maps with string keys, enums, numbers, strings or durations, or"
-                + " supply a custom encoding with Key.of.");
+                + ". Use a record, Map, List, enum, number, string or duration. A record's components may also be"
+                + " sets and optionals, and its maps need string keys. For other types, use Key.of.");
     }
 
     private static JsonAdapter<?> enumeration(Class<?> type) {

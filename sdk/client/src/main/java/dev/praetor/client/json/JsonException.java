@@ -5,7 +5,7 @@ public final class JsonException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    JsonException(String message) {
+    public JsonException(String message) {
         super(message);
     }
 

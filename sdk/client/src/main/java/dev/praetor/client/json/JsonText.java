@@ -54,6 +54,9 @@ public final class JsonText {
                 && !Double.isFinite(number.doubleValue())
                 && !(number instanceof BigDecimal)) {
             throw new JsonException("JSON cannot represent " + number);
+        } else if (tree != null && !(tree instanceof Number) && !(tree instanceof Boolean)) {
+            throw new IllegalArgumentException("Cannot write a "
+                    + tree.getClass().getName() + " as JSON. Use maps, collections, strings, numbers and booleans.");
         } else {
             out.append(tree);
         }

@@ -2,6 +2,7 @@ package dev.praetor.client.json;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ record ListAdapter<E, C extends Collection<E>>(JsonAdapter<E> element, Function<
 
     @Override
     public C read(Object tree, String place, @Nullable C defaults) {
-        if (!(Composite.opened(tree, place) instanceof Collection<?> elements)) {
+        if (!(Composite.openedList(tree, place) instanceof Collection<?> elements)) {
             throw JsonException.mismatch(place, "a list", tree);
         }
         List<E> values = new ArrayList<>();
@@ -34,5 +35,14 @@ record ListAdapter<E, C extends Collection<E>>(JsonAdapter<E> element, Function<
     @Override
     public C absent() {
         return collect.apply(List.of());
+    }
+
+    @Override
+    public void inspect(Object tree, String place, FieldUsage usage) {
+        // Removing an element does not restore a default, so only unknown fields count.
+        FieldUsage unknownOnly = new FieldUsage(new HashSet<>(), usage.unknown());
+        for (Object each : (Collection<?>) Composite.openedList(tree, place)) {
+            element.inspect(each, place + "[]", unknownOnly);
+        }
     }
 }

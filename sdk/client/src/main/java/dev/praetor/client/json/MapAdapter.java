@@ -1,6 +1,7 @@
 package dev.praetor.client.json;
 
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -33,5 +34,16 @@ record MapAdapter<V>(JsonAdapter<V> value) implements JsonAdapter<Map<String, V>
     @Override
     public Map<String, V> absent() {
         return Map.of();
+    }
+
+    @Override
+    public void inspect(Object tree, String place, FieldUsage usage) {
+        // Removing an entry does not restore a default, so only unknown fields count.
+        FieldUsage unknownOnly = new FieldUsage(new HashSet<>(), usage.unknown());
+        ((Map<?, ?>) Composite.opened(tree, place)).forEach((key, each) -> {
+            if (each != null) {
+                value.inspect(each, Composite.part(place, String.valueOf(key)), unknownOnly);
+            }
+        });
     }
 }

@@ -21,4 +21,9 @@ record OptionalAdapter<V>(JsonAdapter<V> value) implements JsonAdapter<Optional<
     public Optional<V> absent() {
         return Optional.empty();
     }
+
+    @Override
+    public void inspect(Object tree, String place, FieldUsage usage) {
+        value.inspect(tree, place, usage);
+    }
 }

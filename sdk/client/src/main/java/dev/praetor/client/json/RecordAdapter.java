@@ -8,8 +8,10 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +83,8 @@ final class RecordAdapter<R extends Record> implements JsonAdapter<R> {
         for (int i = 0; i < values.length; i++) {
             Part part = parts.get(i);
             Object standard = defaults == null ? part.form.absent() : component(part, defaults);
-            Object member = members.get(part.name);
+            String field = field(members, part, place);
+            Object member = field == null ? null : members.get(field);
             values[i] = member == null ? standard : part.form.read(member, Composite.part(place, part.name), standard);
         }
         try {
@@ -90,6 +93,32 @@ final class RecordAdapter<R extends Record> implements JsonAdapter<R> {
             throw new JsonException((place.isEmpty() ? "" : place + ": ") + type.getSimpleName()
                     + " rejected the value: " + refused.getMessage());
         }
+    }
+
+    /** Returns the field that sets a component. A field that names a component exactly sets no other one. */
+    private @Nullable String field(Map<?, ?> members, Part part, String place) {
+        if (members.containsKey(part.name)) {
+            return part.name;
+        }
+        Set<?> candidates = new LinkedHashSet<>(members.keySet());
+        parts.forEach(other -> candidates.remove(other.name));
+        return Names.find(candidates, part.name, place);
+    }
+
+    @Override
+    public void inspect(Object tree, String place, FieldUsage usage) {
+        Map<?, ?> members = (Map<?, ?>) Composite.opened(tree, place);
+        Set<?> unknown = new LinkedHashSet<>(members.keySet());
+        for (Part part : parts) {
+            String field = field(members, part, place);
+            Object member = field == null ? null : members.get(field);
+            unknown.remove(field);
+            if (member != null) {
+                usage.bound().add(Composite.part(place, part.name));
+                part.form.inspect(member, Composite.part(place, part.name), usage);
+            }
+        }
+        unknown.forEach(field -> usage.unknown().add(Composite.part(place, String.valueOf(field))));
     }
 
     private interface Reflective<T extends @Nullable Object> {

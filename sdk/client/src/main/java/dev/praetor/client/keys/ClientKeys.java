@@ -5,14 +5,17 @@ import dev.praetor.client.Keys;
 import dev.praetor.client.RefusedException;
 import dev.praetor.client.Versioned;
 import dev.praetor.client.Watch;
-import dev.praetor.client.core.Cluster;
+import dev.praetor.client.context.Cluster;
 import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Request;
 import dev.praetor.client.http.RetryPolicy;
+import dev.praetor.client.watch.Permission;
+import dev.praetor.client.watch.Visibility;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -83,7 +86,8 @@ public record ClientKeys(Cluster cluster) implements Keys {
     @Override
     public <T> T updateAndGet(Key<T> key, T whenAbsent, UnaryOperator<T> change) {
         while (true) {
-            Optional<Versioned<T>> seen = read(key);
+            // A stale read would repeat the same conflict until the server catches up.
+            Optional<Versioned<T>> seen = new ClientKeys(cluster.withStale(false)).read(key);
             T next = change.apply(seen.map(Versioned::value).orElse(whenAbsent));
             if (putIf(key, next, seen.map(Versioned::index).orElse(0L))) {
                 return next;
@@ -93,10 +97,22 @@ public record ClientKeys(Cluster cluster) implements Keys {
 
     @Override
     public SortedMap<String, String> list(String prefix) {
-        return texts(cluster.call(all(prefix), RetryPolicy.ALWAYS));
+        return texts(cluster.read(all(prefix), visibility(prefix)));
     }
 
-    private static Request all(String prefix) {
+    /** A token may see only part of a prefix, but keys must not disappear and an empty result must be real. */
+    private static Visibility visibility(String prefix) {
+        return (previous, current) -> {
+            Set<Permission> required = Entry.removed(previous, current, key -> true);
+            if (required.isEmpty() && current.isEmpty()) {
+                required.add(Permission.key(prefix));
+            }
+            return required;
+        };
+    }
+
+    /** Returns the request that reads all keys under a prefix. */
+    public static Request all(String prefix) {
         return Request.get(KeyPath.ofPrefix(prefix)).with("recurse", "");
     }
 
@@ -137,11 +153,12 @@ public record ClientKeys(Cluster cluster) implements Keys {
     public <T> Watch<Optional<T>> watch(Key<T> key) {
         return cluster.watch(
                 Request.get(KeyPath.of(key.name())),
+                Visibility.UNFILTERED,
                 answer -> first(answer, key).map(Versioned::value));
     }
 
     @Override
     public Watch<SortedMap<String, String>> watchAll(String prefix) {
-        return cluster.watch(all(prefix), ClientKeys::texts);
+        return cluster.watch(all(prefix), visibility(prefix), ClientKeys::texts);
     }
 }

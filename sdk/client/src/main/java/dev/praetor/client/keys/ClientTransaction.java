@@ -5,7 +5,7 @@ import dev.praetor.client.Key;
 import dev.praetor.client.RefusedException;
 import dev.praetor.client.Transaction;
 import dev.praetor.client.Versioned;
-import dev.praetor.client.core.Cluster;
+import dev.praetor.client.context.Cluster;
 import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Request;
 import dev.praetor.client.http.RetryPolicy;

@@ -4,11 +4,15 @@ import dev.praetor.client.Key;
 import dev.praetor.client.UnreadableException;
 import dev.praetor.client.Versioned;
 import dev.praetor.client.http.AgentResponse;
+import dev.praetor.client.watch.Permission;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +30,17 @@ public record Entry(String key, byte[] value, String session, long index) {
             answer.list().forEach(each -> entries.add(of(each)));
         }
         return entries;
+    }
+
+    /** Returns the permissions to read the relevant keys that are in {@code previous} but not in {@code current}. */
+    public static Set<Permission> removed(
+            @Nullable AgentResponse previous, AgentResponse current, Predicate<String> relevant) {
+        Set<Permission> removed = new HashSet<>();
+        if (previous != null) {
+            all(previous).stream().map(Entry::key).filter(relevant).forEach(key -> removed.add(Permission.key(key)));
+            all(current).forEach(entry -> removed.remove(Permission.key(entry.key)));
+        }
+        return removed;
     }
 
     /** Converts a JSON object to an entry. */

@@ -2,7 +2,7 @@ package dev.praetor.client.locks;
 
 import dev.praetor.client.EndedException;
 import dev.praetor.client.HeldLock;
-import dev.praetor.client.core.Cluster;
+import dev.praetor.client.context.Cluster;
 import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Request;
 import dev.praetor.client.http.RetryPolicy;
@@ -11,6 +11,7 @@ import dev.praetor.client.keys.Entry;
 import dev.praetor.client.keys.KeyPath;
 import dev.praetor.client.keys.Operation;
 import dev.praetor.client.watch.LiveWatch;
+import dev.praetor.client.watch.Visibility;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,8 @@ final class Acquisition implements AutoCloseable {
         // Until the session is handed over, close() ends it if this fails.
         long fence = fence(answer);
         session = null;
+        Duration waited = cluster.agents().thread().since(began);
+        cluster.metrics().report(metrics -> metrics.lockAcquired(key, waited));
         return Optional.of(new ClientLock(cluster, key, fence, own));
     }
 
@@ -85,7 +88,8 @@ final class Acquisition implements AutoCloseable {
     private boolean awaitChance() {
         if (watch == null) {
             Request read = Request.get(KeyPath.of(key));
-            watch = cluster.watch(read, Runnable::run, Acquisition::holder);
+            watch = cluster.watch(
+                    read, Runnable::run, Visibility.UNFILTERED, (answer, warnings) -> holder(answer), null);
             watch.onChange(holders::add);
         }
         while (true) {

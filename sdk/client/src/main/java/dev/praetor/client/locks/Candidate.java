@@ -1,7 +1,7 @@
 package dev.praetor.client.locks;
 
 import dev.praetor.client.HeldLock;
-import dev.praetor.client.core.Cluster;
+import dev.praetor.client.context.Cluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

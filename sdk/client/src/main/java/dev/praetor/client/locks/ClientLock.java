@@ -1,7 +1,7 @@
 package dev.praetor.client.locks;
 
 import dev.praetor.client.HeldLock;
-import dev.praetor.client.core.Cluster;
+import dev.praetor.client.context.Cluster;
 import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Futures;
 import dev.praetor.client.http.Request;
@@ -22,6 +22,8 @@ final class ClientLock implements HeldLock {
     private final String key;
     private final long fence;
     private final Session session;
+    private final long acquiredAt;
+    private final AtomicBoolean reported = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
     private final Supplier<CompletableFuture<?>> giveBack = this::giveBack;
 
@@ -30,7 +32,16 @@ final class ClientLock implements HeldLock {
         this.key = key;
         this.fence = fence;
         this.session = session;
+        this.acquiredAt = cluster.agents().thread().nanoTime();
         cluster.belongings().add(giveBack);
+        session.onDeath(() -> reportEnd(!closed.get()));
+    }
+
+    private void reportEnd(boolean lost) {
+        if (!reported.getAndSet(true)) {
+            Duration held = cluster.agents().thread().since(acquiredAt);
+            cluster.metrics().report(metrics -> metrics.lockEnded(key, held, lost));
+        }
     }
 
     @Override
@@ -68,6 +79,7 @@ final class ClientLock implements HeldLock {
         if (closed.getAndSet(true)) {
             return CompletableFuture.completedFuture(true);
         }
+        reportEnd(!session.isAlive());
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         Request release = cluster.there(Request.put(KeyPath.of(key), "").with("release", session.id()));
         CompletableFuture<AgentResponse> released = cluster.calls().begin(release, RetryPolicy.ALWAYS);

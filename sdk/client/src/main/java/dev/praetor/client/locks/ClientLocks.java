@@ -2,7 +2,7 @@ package dev.praetor.client.locks;
 
 import dev.praetor.client.HeldLock;
 import dev.praetor.client.Locks;
-import dev.praetor.client.core.Cluster;
+import dev.praetor.client.context.Cluster;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package dev.praetor.client.locks;
 
-import dev.praetor.client.core.Cluster;
+import dev.praetor.client.context.Cluster;
 import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Futures;
 import dev.praetor.client.http.Request;

@@ -3,15 +3,13 @@ package dev.praetor.client.services;
 import dev.praetor.client.EndedException;
 import dev.praetor.client.PraetorException;
 import dev.praetor.client.RefusedException;
-import dev.praetor.client.core.Cluster;
+import dev.praetor.client.context.Cluster;
 import dev.praetor.client.http.Address;
-import dev.praetor.client.http.Addresses;
 import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Agents;
 import dev.praetor.client.http.Calls;
 import dev.praetor.client.http.Failures;
 import dev.praetor.client.http.Futures;
-import dev.praetor.client.http.Reachability;
 import dev.praetor.client.http.Request;
 import dev.praetor.client.http.RetryPolicy;
 import dev.praetor.client.time.ClientThread;
@@ -49,6 +47,9 @@ final class AgentRegistration implements WatchLoopListener {
     /** Completes when the first registration succeeds or is rejected. */
     private final CompletableFuture<Boolean> first = new CompletableFuture<>();
 
+    /** The agent syncs a service with the token that registered it, so a new token needs a new registration. */
+    private final Runnable tokenChanged = this::registerWithNewToken;
+
     private boolean again;
     private boolean registering;
     private boolean following;
@@ -61,8 +62,7 @@ final class AgentRegistration implements WatchLoopListener {
         Agents all = cluster.agents();
         this.thread = all.thread();
         this.workers = cluster.workers();
-        this.agent = new Agents(
-                thread, all.exchanges(), new Addresses(List.of(address)), new Reachability(thread), all.limit());
+        this.agent = all.only(address);
         this.definition = definition;
         this.again = again;
         WatchQuery question = new WatchQuery(path(""), WatchQuery.Mark.HASH);
@@ -83,6 +83,10 @@ final class AgentRegistration implements WatchLoopListener {
         return agent.contact().silence();
     }
 
+    private void registerWithNewToken() {
+        thread.execute(this::register);
+    }
+
     /** Registers the service, retrying until it succeeds. */
     void register() {
         if (registering || left) {
@@ -99,21 +103,31 @@ final class AgentRegistration implements WatchLoopListener {
     }
 
     private void send(List<Boolean> results) {
-        Request put =
-                Request.put("/v1/agent/service/register?replace-existing-checks=true", definition.json(results, again));
+        if (left) {
+            return;
+        }
+        // Only the checks of an earlier process need replacing. Doing it later would end maintenance mode.
+        Request put = Request.put(
+                "/v1/agent/service/register" + (following ? "" : "?replace-existing-checks=true"),
+                definition.json(results, again));
         Futures.whenDone(new Calls(agent).begin(put, RetryPolicy.ONCE), (answer, failure) -> {
             registering = false;
-            if (failure != null) {
+            if (failure instanceof RefusedException permanent) {
+                rejected(permanent);
+            } else if (failure != null) {
                 tryAgain(Failures.unwrapped(failure), MAX_BACKOFF);
             } else if (answer.status() == 200 && answer.text().isEmpty()) {
                 registered();
             } else {
-                RefusedException refused = answer.refused(put);
-                LOG.log(System.Logger.Level.WARNING, refused.getMessage());
-                first.completeExceptionally(refused);
-                tryAgain(refused, SLOW_RETRY_DELAY);
+                rejected(answer.refused(put));
             }
         });
+    }
+
+    private void rejected(RefusedException reason) {
+        LOG.log(System.Logger.Level.WARNING, reason.getMessage());
+        first.completeExceptionally(reason);
+        tryAgain(reason, SLOW_RETRY_DELAY);
     }
 
     private void tryAgain(Throwable failure, Duration pause) {
@@ -126,6 +140,7 @@ final class AgentRegistration implements WatchLoopListener {
         loop.forget();
         if (!following && !left) {
             following = true;
+            agent.exchanges().token().addListener(tokenChanged);
             loop.ask();
             for (int number = 0; number < definition.checks().size(); number++) {
                 beatLater(number);
@@ -186,6 +201,7 @@ final class AgentRegistration implements WatchLoopListener {
     /** Deregisters the service, giving up after {@code limit}. */
     CompletableFuture<AgentResponse> leave(Duration limit) {
         left = true;
+        agent.exchanges().token().removeListener(tokenChanged);
         loop.stop();
         Agents hurried = new Agents(thread, agent.exchanges(), agent.addresses(), agent.contact(), limit);
         return new Calls(hurried).begin(Request.put(path("deregister/"), ""), RetryPolicy.ALWAYS);

@@ -4,12 +4,16 @@ import dev.praetor.client.Balancer;
 import dev.praetor.client.Instance;
 import dev.praetor.client.NoInstanceException;
 import dev.praetor.client.Pick;
+import dev.praetor.client.PraetorException;
+import dev.praetor.client.RefusedException;
+import dev.praetor.client.UnreadableException;
 import dev.praetor.client.Watch;
 import dev.praetor.client.http.Failures;
 import dev.praetor.client.http.Futures;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -27,8 +31,19 @@ record ClientBalancer(
         Supplier<NoInstanceException> none)
         implements Balancer {
 
+    private List<Instance> known() {
+        try {
+            return watch.current();
+        } catch (RefusedException | UnreadableException problem) {
+            if (lastResort.isEmpty()) {
+                throw problem;
+            }
+            return List.of();
+        }
+    }
+
     private Load choose() {
-        List<Instance> known = watch.current();
+        List<Instance> known = known();
         List<Instance> some = known.isEmpty() ? lastResort : known;
         if (some.isEmpty()) {
             throw none.get();
@@ -68,6 +83,12 @@ record ClientBalancer(
     @Override
     public Balancer orElse(Instance... others) {
         return new ClientBalancer(watch, loads, List.of(others), none);
+    }
+
+    @Override
+    public Balancer onProblem(Consumer<? super PraetorException> listener) {
+        watch.onProblem(listener);
+        return this;
     }
 
     @Override

@@ -2,13 +2,14 @@ package dev.praetor.client.services;
 
 import dev.praetor.client.PraetorException;
 import dev.praetor.client.Registration;
-import dev.praetor.client.core.Cluster;
+import dev.praetor.client.context.Cluster;
 import dev.praetor.client.http.Addresses;
 import dev.praetor.client.http.Calls;
 import dev.praetor.client.http.Failures;
 import dev.praetor.client.http.Futures;
 import dev.praetor.client.time.ClientThread;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -30,6 +31,7 @@ final class ClientRegistration implements Registration {
     private final Cluster cluster;
     private final ClientThread thread;
     private final Definition definition;
+    private final Map<String, Registration> open;
     private final Supplier<CompletableFuture<?>> end = this::end;
     private final Thread atShutdown = new Thread(this::close, "praetor-client-shutdown");
     private final CompletableFuture<Boolean> first = new CompletableFuture<>();
@@ -38,13 +40,16 @@ final class ClientRegistration implements Registration {
     private AgentRegistration home;
     private boolean closed;
 
-    ClientRegistration(Cluster cluster, Definition definition) {
+    /** @param open the client's registrations by ID; this one is in it until it is closed */
+    ClientRegistration(Cluster cluster, Definition definition, Map<String, Registration> open) {
+        this.open = open;
         this.cluster = cluster;
         this.thread = cluster.agents().thread();
         this.definition = definition;
         this.number = cluster.agents().addresses().latest();
         this.home = new AgentRegistration(cluster, addresses().get(number), definition, false);
         cluster.belongings().add(end);
+        open.put(definition.id(), this);
         Futures.whenDone(home.first(), (done, refused) -> {
             if (refused == null) {
                 first.complete(true);
@@ -130,6 +135,7 @@ final class ClientRegistration implements Registration {
     @Override
     public void close() {
         cluster.belongings().remove(end);
+        open.remove(id(), this);
         if (!Thread.currentThread().equals(atShutdown)) {
             removeShutdownHook();
         }

@@ -3,67 +3,179 @@ package dev.praetor.client.services;
 import dev.praetor.client.Balancer;
 import dev.praetor.client.Balancing;
 import dev.praetor.client.Instance;
+import dev.praetor.client.InstanceHealth;
+import dev.praetor.client.Lookup;
 import dev.praetor.client.NoInstanceException;
 import dev.praetor.client.PraetorException;
+import dev.praetor.client.RefusedException;
 import dev.praetor.client.Registration;
 import dev.praetor.client.Service;
 import dev.praetor.client.Services;
 import dev.praetor.client.Watch;
-import dev.praetor.client.core.Cluster;
+import dev.praetor.client.context.Cluster;
+import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Request;
 import dev.praetor.client.http.RetryPolicy;
-import dev.praetor.client.watch.LiveWatch;
+import dev.praetor.client.json.Fields;
+import dev.praetor.client.watch.Permission;
+import dev.praetor.client.watch.Visibility;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
-/** Implements {@link Services} on the HTTP API. Immutable. */
-public record ClientServices(Cluster cluster) implements Services {
-
+/**
+ * Implements {@link Services} on the HTTP API. Thread-safe.
+ *
+ * @param registrations the client's open registrations by ID, in a concurrent map
+ */
+public record ClientServices(Cluster cluster, Map<String, Registration> registrations) implements Services {
     @Override
     public Registration register(Service service) {
-        ClientRegistration registration = new ClientRegistration(cluster, Definition.of(service));
+        ClientRegistration registration = new ClientRegistration(cluster, Definition.of(service), registrations);
         registration.awaitFirst();
         return registration;
     }
 
-    private static Request healthy(String name) {
-        return Request.get("/v1/health/service/" + Request.encoded(name)).with("passing", "");
+    private static Request all(Lookup lookup) {
+        Request request = Request.get("/v1/health/service/" + Request.encoded(lookup.service()));
+        for (String tag : lookup.tags()) {
+            request = request.with("tag", tag);
+        }
+        return lookup.filter().isEmpty() ? request : request.with("filter", lookup.filter());
+    }
+
+    private static Request healthy(Lookup lookup) {
+        return lookup.includesWarning() ? all(lookup) : all(lookup).with("passing", "");
+    }
+
+    private static Visibility visibility(Lookup lookup) {
+        return new InstanceVisibility(lookup.service());
     }
 
     @Override
     public List<Instance> instances(String name) {
-        return InstanceParser.instances(cluster.call(healthy(name), RetryPolicy.ALWAYS));
+        return instances(Lookup.service(name));
+    }
+
+    @Override
+    public List<Instance> instances(Lookup lookup) {
+        return InstanceParser.healthy(cluster.read(healthy(lookup), visibility(lookup)));
     }
 
     @Override
     public Watch<List<Instance>> watch(String name) {
-        return cluster.watch(healthy(name), InstanceParser::instances);
+        return watch(Lookup.service(name));
+    }
+
+    @Override
+    public Watch<List<Instance>> watch(Lookup lookup) {
+        return cluster.watch(healthy(lookup), visibility(lookup), InstanceParser::healthy);
+    }
+
+    @Override
+    public List<InstanceHealth> health(Lookup lookup) {
+        return InstanceParser.all(cluster.read(all(lookup), visibility(lookup)));
+    }
+
+    @Override
+    public Watch<List<InstanceHealth>> watchHealth(Lookup lookup) {
+        return cluster.watch(all(lookup), visibility(lookup), InstanceParser::all);
+    }
+
+    @Override
+    public SortedMap<String, Set<String>> list() {
+        Visibility visibility = Visibility.whenEmpty(Permission.service(""), Permission.node(""));
+        Fields tags =
+                cluster.read(Request.get("/v1/catalog/services"), visibility).object();
+        SortedMap<String, Set<String>> services = new TreeMap<>();
+        tags.tree().keySet().forEach(name -> services.put(name.toString(), Set.copyOf(tags.texts(name.toString()))));
+        return Collections.unmodifiableSortedMap(services);
+    }
+
+    @Override
+    public boolean deregister(String id) {
+        requireLocal();
+        Registration open = registrations.get(id);
+        if (open != null) {
+            open.close();
+        }
+        return sendToOwner(Request.put("/v1/agent/service/deregister/" + Request.segment(id), "")) || open != null;
+    }
+
+    @Override
+    public void enableMaintenance(String id, String reason) {
+        maintain(id, maintenance(id).with("enable", "true").with("reason", reason));
+    }
+
+    @Override
+    public void disableMaintenance(String id) {
+        maintain(id, maintenance(id).with("enable", "false"));
+    }
+
+    private static Request maintenance(String id) {
+        return Request.put("/v1/agent/service/maintenance/" + Request.segment(id), "");
+    }
+
+    private void maintain(String id, Request request) {
+        requireLocal();
+        if (!sendToOwner(request)) {
+            throw new RefusedException(
+                    "None of the agents " + cluster.agents().addresses() + " has an instance with the ID " + id
+                            + ". Pass the service ID, not the name, and use the agent that it is registered with.");
+        }
+    }
+
+    /** The agent would ignore the datacenter and change a local instance with the same ID. */
+    private void requireLocal() {
+        if (!cluster.datacenter().isEmpty()) {
+            throw new IllegalStateException(
+                    "Instances can be changed only through their own agent, not through the view for "
+                            + cluster.datacenter() + ".");
+        }
+    }
+
+    private boolean sendToOwner(Request request) {
+        return AgentSearch.tryEach(cluster.agents(), agent -> {
+            AgentResponse response = agent.call(request, RetryPolicy.ALWAYS);
+            if (response.isNotFound()) {
+                return false;
+            }
+            response.confirm(request);
+            return true;
+        });
     }
 
     @Override
     public Balancer balancer(String name, Balancing strategy) {
-        LiveWatch<List<Instance>> watch = cluster.watch(healthy(name), InstanceParser::instances);
-        cluster.afterOneCall(() -> watch.standIn(List.of()));
+        return balancer(Lookup.service(name), strategy);
+    }
+
+    @Override
+    public Balancer balancer(Lookup lookup, Balancing strategy) {
+        Watch<List<Instance>> watch = cluster.watch(
+                healthy(lookup),
+                cluster.listeners(),
+                visibility(lookup),
+                (response, warnings) -> InstanceParser.healthy(response),
+                List.of());
         return new ClientBalancer(
                 watch,
                 new InstanceSelector(strategy, cluster.agents().thread()::nanoTime),
                 List.of(),
-                () -> none(name));
-    }
-
-    private NoInstanceException none(String name) {
-        return new NoInstanceException("There is no healthy instance of " + name + ". " + hint());
+                () -> new NoInstanceException("There is no healthy instance of " + lookup + ". " + hint()));
     }
 
     /** Skips the catalog lookup if the cluster is known to be unreachable, so that the balancer fails fast. */
     private String hint() {
         if (!cluster.agents().contact().isLost()) {
             try {
-                Object all = cluster.call(Request.get("/v1/catalog/services"), RetryPolicy.ALWAYS)
-                        .json();
-                return "Registered services: " + (all instanceof Map<?, ?> services ? services.keySet() : List.of())
-                        + " (healthy or not). Register it, or use orElse.";
-            } catch (PraetorException away) {
+                return "Registered services: " + list().keySet() + " (healthy or not). Register it, or use orElse.";
+            } catch (RefusedException denied) {
+                return String.valueOf(denied.getMessage());
+            } catch (PraetorException unreachable) {
                 // Reported below.
             }
         }

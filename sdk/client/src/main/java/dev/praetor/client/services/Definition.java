@@ -2,7 +2,6 @@ package dev.praetor.client.services;
 
 import dev.praetor.client.Check;
 import dev.praetor.client.Service;
-import dev.praetor.client.json.DurationText;
 import dev.praetor.client.json.JsonText;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -22,11 +21,10 @@ record Definition(Service service, String id, List<Check> checks) {
     /** The minimum that agents allow. They look for critical services every 30 seconds. */
     private static final String DEREGISTER_AFTER = "1m";
 
-    /** The TTL, in heartbeat intervals. */
-    private static final int HEARTBEATS = 3;
-
     static Definition of(Service service) {
         List<Check> checks = service.checks().isEmpty() ? List.of(Check.heartbeat(() -> true)) : service.checks();
+        // Rejects a check without a target before anything is sent.
+        checks.forEach(check -> check.definition(service));
         return new Definition(service, service.id().isEmpty() ? ownId(service) : service.id(), checks);
     }
 
@@ -66,7 +64,7 @@ record Definition(Service service, String id, List<Check> checks) {
      * Returns the body of the registration request.
      *
      * @param results the result of {@link #look}
-     * @param again whether this is a re-registration; if so, HTTP checks start as passing because the service is
+     * @param again whether this is a re-registration; if so, all checks start as passing because the service is
      *     running
      */
     String json(List<Boolean> results, boolean again) {
@@ -77,6 +75,9 @@ record Definition(Service service, String id, List<Check> checks) {
         fields.put("Address", service.address());
         fields.put("Tags", service.tags());
         fields.put("Meta", service.meta());
+        if (service.passingWeight() != 1 || service.warningWeight() != 1) {
+            fields.put("Weights", Map.of("Passing", service.passingWeight(), "Warning", service.warningWeight()));
+        }
         List<Object> all = new ArrayList<>();
         for (int number = 0; number < checks.size(); number++) {
             all.add(check(number, results.get(number), again));
@@ -87,27 +88,15 @@ record Definition(Service service, String id, List<Check> checks) {
 
     private Map<String, Object> check(int number, boolean good, boolean again) {
         Check check = checks.get(number);
-        boolean heartbeat = check.healthy().isPresent();
         Map<String, Object> fields = new LinkedHashMap<>();
+        Map<String, Object> definition = check.definition(service);
         fields.put("CheckID", checkId(number));
-        fields.put("Name", heartbeat ? "heartbeat" : "HTTP " + check.path());
+        fields.put("Name", definition.getOrDefault("Name", ""));
         fields.put("DeregisterCriticalServiceAfter", DEREGISTER_AFTER);
-        if (heartbeat) {
-            fields.put("TTL", DurationText.write(check.interval().multipliedBy(HEARTBEATS)));
-        } else {
-            fields.put("HTTP", url(check.path()));
-            fields.put("Interval", DurationText.write(check.interval()));
-        }
-        if (good && (heartbeat || again)) {
-            fields.put("Status", "passing");
+        fields.putAll(definition);
+        if (good && (check.healthy().isPresent() || again)) {
+            fields.putIfAbsent("Status", "passing");
         }
         return fields;
-    }
-
-    /** A service without an address runs on the agent's host. */
-    private String url(String path) {
-        String host = service.address().isEmpty() ? "127.0.0.1" : service.address();
-        String literal = host.indexOf(':') < 0 ? host : "[" + host + "]";
-        return "http://" + literal + ":" + service.port() + (path.startsWith("/") ? path : "/" + path);
     }
 }

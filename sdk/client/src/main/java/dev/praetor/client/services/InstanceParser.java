@@ -1,70 +1,89 @@
 package dev.praetor.client.services;
 
+import dev.praetor.client.CheckResult;
+import dev.praetor.client.Health;
 import dev.praetor.client.Instance;
+import dev.praetor.client.InstanceHealth;
+import dev.praetor.client.Node;
 import dev.praetor.client.http.AgentResponse;
-import java.math.BigDecimal;
-import java.util.ArrayList;
+import dev.praetor.client.json.Fields;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
-/** Parses the instances in a service health response. */
-final class InstanceParser {
-
+/** Parses the instances, nodes and checks in health and catalog responses. */
+public final class InstanceParser {
     /** A fixed order, so that a reordered response does not count as a change. */
-    private static final Comparator<Instance> ORDER = Comparator.comparing(Instance::host)
-            .thenComparingInt(Instance::port)
-            .thenComparing(Instance::id);
+    private static final Comparator<InstanceHealth> ORDER = Comparator.comparing(
+            InstanceHealth::instance,
+            Comparator.comparing(Instance::host)
+                    .thenComparingInt(Instance::port)
+                    .thenComparing(Instance::id));
 
     private InstanceParser() {}
 
-    static List<Instance> instances(AgentResponse answer) {
-        List<Instance> all = new ArrayList<>();
-        answer.list().forEach(entry -> all.add(instance(entry)));
-        all.sort(ORDER);
-        return List.copyOf(all);
+    static List<InstanceHealth> all(AgentResponse response) {
+        return response.objects().stream()
+                .map(InstanceParser::health)
+                .sorted(ORDER)
+                .toList();
     }
 
-    private static Instance instance(@Nullable Object entry) {
-        Map<?, ?> service = map(map(entry).get("Service"));
-        String own = text(service.get("Address"));
-        String host = own.isEmpty() ? text(map(map(entry).get("Node")).get("Address")) : own;
-        return new Instance(
-                text(service.get("ID")),
-                host,
-                number(service.get("Port")),
-                texts(service.get("Tags")),
-                textsByKey(service.get("Meta")),
-                Math.max(1, number(map(service.get("Weights")).get("Passing"))));
+    /** Returns the instances that should receive traffic. */
+    static List<Instance> healthy(AgentResponse response) {
+        return response.objects().stream()
+                .filter(entry -> weight(entry, Health.of(checks(entry))) > 0)
+                .map(InstanceParser::health)
+                .filter(each -> each.status().compareTo(Health.WARNING) <= 0)
+                .sorted(ORDER)
+                .map(InstanceHealth::instance)
+                .toList();
     }
 
-    private static Map<?, ?> map(@Nullable Object tree) {
-        return tree instanceof Map<?, ?> map ? map : Map.of();
+    /** Parses one element of a service health response. */
+    public static InstanceHealth health(Fields entry) {
+        Fields service = entry.object("Service");
+        Node node = node(entry.object("Node"));
+        List<CheckResult> checks = checks(entry);
+        Instance instance = new Instance(
+                service.text("ID"),
+                service.text("Address").isEmpty() ? node.address() : service.text("Address"),
+                (int) service.number("Port"),
+                Set.copyOf(service.texts("Tags")),
+                service.textMap("Meta"),
+                Math.max(1, weight(entry, Health.of(checks))));
+        return new InstanceHealth(instance, node, checks);
     }
 
-    private static String text(@Nullable Object tree) {
-        return tree instanceof String text ? text : "";
+    private static int weight(Fields entry, Health status) {
+        Fields weights = entry.object("Service").object("Weights");
+        return (int)
+                (status == Health.WARNING && !weights.tree().isEmpty()
+                        ? weights.number("Warning")
+                        : Math.max(1, weights.number("Passing")));
     }
 
-    private static int number(@Nullable Object tree) {
-        return tree instanceof BigDecimal number ? number.intValue() : 0;
+    static Node node(Fields node) {
+        return new Node(node.text("Node"), node.text("Address"), node.text("Datacenter"), node.textMap("Meta"));
     }
 
-    private static Set<String> texts(@Nullable Object tree) {
-        Set<String> texts = new LinkedHashSet<>();
-        if (tree instanceof List<?> list) {
-            list.forEach(each -> texts.add(text(each)));
-        }
-        return texts;
+    private static List<CheckResult> checks(Fields entry) {
+        return entry.objects("Checks").stream()
+                .map(InstanceParser::check)
+                .sorted(Comparator.comparing(CheckResult::id))
+                .toList();
     }
 
-    private static Map<String, String> textsByKey(@Nullable Object tree) {
-        Map<String, String> texts = new TreeMap<>();
-        map(tree).forEach((key, value) -> texts.put(String.valueOf(key), text(value)));
-        return texts;
+    /** Agents represent maintenance mode as a critical check with a reserved ID and the reason in its notes. */
+    static CheckResult check(Fields check) {
+        String id = check.text("CheckID");
+        boolean maintenance = id.equals("_node_maintenance") || id.startsWith("_service_maintenance:");
+        Health status = switch (check.text("Status")) {
+            case "passing" -> Health.PASSING;
+            case "warning" -> Health.WARNING;
+            default -> maintenance ? Health.MAINTENANCE : Health.CRITICAL;
+        };
+        return new CheckResult(
+                id, check.text("Name"), status, check.text(maintenance ? "Notes" : "Output"), check.text("ServiceID"));
     }
 }

@@ -2,79 +2,97 @@ package dev.praetor.client.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 
 /** Creates TLS contexts from PEM files. */
 public final class PemFiles {
 
     private static final char[] NO_PASSWORD = {};
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
     private PemFiles() {}
 
-    /**
-     * Returns a context that trusts only the given CAs.
-     *
-     * @throws IllegalArgumentException if the file is unusable
-     */
-    public static SSLContext context(Path authorities) {
-        return context(authorities, new KeyManager[0]);
-    }
-
     /** Returns a context that trusts no certificate. */
     public static SSLContext trustingNobody() {
+        return context(new KeyManager[0]);
+    }
+
+    static SSLContext context(KeyManager[] identity, TrustManager... trust) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[0], new TrustManager[0], null);
+            context.init(identity, trust, null);
             return context;
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("a JVM without TLS", impossible);
+            throw new IllegalStateException("the JVM does not support TLS", impossible);
         }
     }
 
-    /**
-     * Returns a context that trusts only the given CAs and presents a client certificate.
-     *
-     * @throws IllegalArgumentException if a file is unusable; the message names it
-     */
-    public static SSLContext context(Path authorities, Path certificate, Path key) {
+    /** Loads a client certificate and its key, which may be in the same file. */
+    static KeyManager[] identity(Path certificate, Path key) {
+        Certificate[] chain = certificates(certificate).toArray(Certificate[]::new);
         try {
+            PrivateKey privateKey = PemKey.read(key, chain[0].getPublicKey().getAlgorithm());
+            requirePair(chain[0], privateKey);
             KeyStore store = empty();
-            Certificate[] chain = certificates(certificate).toArray(Certificate[]::new);
-            store.setKeyEntry("own", PemKey.read(key, chain[0].getPublicKey().getAlgorithm()), NO_PASSWORD, chain);
+            store.setKeyEntry("client", privateKey, NO_PASSWORD, chain);
             KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             managers.init(store, NO_PASSWORD);
-            return context(authorities, managers.getKeyManagers());
+            return managers.getKeyManagers();
         } catch (IOException | GeneralSecurityException failure) {
-            throw new IllegalArgumentException(
-                    certificate + " and " + key + " cannot be used: " + failure.getMessage(), failure);
+            throw new IllegalArgumentException(certificate + " and " + key + " cannot be used: " + failure, failure);
         }
     }
 
-    private static SSLContext context(Path authorities, KeyManager[] own) {
+    /** The JDK would notice a mismatch only as an obscure handshake failure. */
+    private static void requirePair(Certificate certificate, PrivateKey key) throws GeneralSecurityException {
+        String algorithm =
+                Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA").get(key.getAlgorithm());
+        if (algorithm == null) {
+            return;
+        }
+        Signature signature = Signature.getInstance(algorithm);
+        signature.initSign(key);
+        byte[] signed = signature.sign();
+        signature.initVerify(certificate.getPublicKey());
+        if (!signature.verify(signed)) {
+            throw new GeneralSecurityException("the private key does not match the certificate");
+        }
+    }
+
+    /** Trusts the CAs in the given files, or the JVM's CAs if there are no files. */
+    static X509TrustManager trust(List<Path> authorities) {
         try {
             KeyStore store = empty();
-            int number = 0;
-            for (Certificate each : certificates(authorities)) {
-                store.setCertificateEntry("authority-" + number++, each);
+            for (Path file : authorities) {
+                for (Certificate each : certificates(file)) {
+                    store.setCertificateEntry("ca-" + store.size(), each);
+                }
             }
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(store);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(own, trust.getTrustManagers(), null);
-            return context;
+            trust.init(authorities.isEmpty() ? null : store);
+            return (X509TrustManager) trust.getTrustManagers()[0];
         } catch (IOException | GeneralSecurityException failure) {
-            throw new IllegalArgumentException(authorities + " cannot be used: " + failure.getMessage(), failure);
+            throw new IllegalArgumentException(authorities + " cannot be used: " + failure, failure);
         }
     }
 
@@ -84,13 +102,25 @@ public final class PemFiles {
         return store;
     }
 
-    private static Collection<? extends Certificate> certificates(Path file)
-            throws IOException, GeneralSecurityException {
-        Collection<? extends Certificate> all = CertificateFactory.getInstance("X.509")
-                .generateCertificates(new ByteArrayInputStream(Files.readAllBytes(file)));
-        if (all.isEmpty()) {
-            throw new IllegalArgumentException(file + " contains no certificate.");
+    /** Skips other PEM blocks, such as a key, and the text between them. A file without PEM blocks is read as DER. */
+    private static Collection<? extends Certificate> certificates(Path file) {
+        try {
+            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            String blocks = text.contains("-----BEGIN")
+                    ? CERTIFICATE
+                            .matcher(text)
+                            .results()
+                            .map(block -> block.group() + "\n")
+                            .collect(Collectors.joining())
+                    : text;
+            Collection<? extends Certificate> all = CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(blocks.getBytes(StandardCharsets.ISO_8859_1)));
+            if (all.isEmpty()) {
+                throw new IllegalArgumentException(file + " contains no certificate.");
+            }
+            return all;
+        } catch (IOException | GeneralSecurityException failure) {
+            throw new IllegalArgumentException(file + " cannot be used: " + failure, failure);
         }
-        return all;
     }
 }

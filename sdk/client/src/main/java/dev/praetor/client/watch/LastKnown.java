@@ -120,7 +120,7 @@ public final class LastKnown {
 
     /** Caches a response. */
     void keep(WatchQuery question, AgentResponse answer) {
-        if (directory == null) {
+        if (directory == null || !question.isCacheable()) {
             return;
         }
         entries.put(question.target(), new Entry(answer.status() == 200 ? answer.text() : "", clock.instant()));

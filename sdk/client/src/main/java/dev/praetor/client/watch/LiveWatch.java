@@ -2,6 +2,7 @@ package dev.praetor.client.watch;
 
 import dev.praetor.client.EndedException;
 import dev.praetor.client.PraetorException;
+import dev.praetor.client.UnreachableException;
 import dev.praetor.client.UnreadableException;
 import dev.praetor.client.Watch;
 import dev.praetor.client.http.AgentResponse;
@@ -10,11 +11,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +27,8 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
 
     private static final System.Logger LOG = System.getLogger("dev.praetor.client");
 
-    private final Function<AgentResponse, T> read;
+    private final Decoder<T> decoder;
+    private final Visibility visibility;
     private final Executor listeners;
     private final WatchLoops.Following following;
     private final List<WatchReader<T>> readers = new ArrayList<>();
@@ -34,51 +37,93 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
     private @Nullable Numbered<T> latest;
     private @Nullable PraetorException problem;
     private boolean ended;
+
+    /** Whether {@link #latest} is a fallback, and whether a problem has since shown that it must not be used. */
+    private boolean fallback;
+
+    private boolean fallbackRevoked;
+
+    /** The response that {@link #latest} came from, and the problem with the last one. Confined to the client thread. */
+    private @Nullable AgentResponse accepted;
+
+    private @Nullable PraetorException decodingProblem;
     /** Completes when the fields above change. Threads wait on it outside the lock to avoid pinning virtual threads. */
     private CompletableFuture<Boolean> changed = new CompletableFuture<>();
 
     /**
      * Starts the watch.
      *
-     * @param read decodes a response; if it throws a {@link PraetorException}, the previous value is kept
      * @param listeners runs the listeners
      */
-    public LiveWatch(WatchLoops loops, WatchQuery question, Executor listeners, Function<AgentResponse, T> read) {
-        this.read = read;
+    public LiveWatch(
+            WatchLoops loops, WatchQuery question, Executor listeners, Decoder<T> decoder, Visibility visibility) {
+        this.decoder = decoder;
+        this.visibility = visibility;
         this.listeners = listeners;
         this.following = loops.follow(question, this);
     }
 
     @Override
-    public void answered(AgentResponse answer) {
-        T next;
+    public Set<Permission> required(AgentResponse response) {
         try {
-            next = read.apply(answer);
-        } catch (PraetorException unreadable) {
-            warned(unreadable);
-            return;
-        } catch (RuntimeException noAnswer) {
-            warned(new UnreadableException("Cannot decode the agent's response: " + noAnswer));
-            return;
+            return visibility.required(accepted, response);
+        } catch (RuntimeException unreadable) {
+            // Decoding the response fails too, and reports the reason.
+            return Set.of();
         }
-        take(next);
     }
 
-    /** Sets a fallback value unless the watch already has a value. */
-    public void standIn(T whenNothingIsKnown) {
+    @Override
+    public void answered(AgentResponse answer) {
+        decodingProblem = null;
+        try {
+            T next = decoder.decode(answer, warning -> decodingProblem = warning);
+            accepted = visibility == Visibility.UNFILTERED ? null : answer;
+            take(next, false);
+        } catch (PraetorException unreadable) {
+            decodingProblem = unreadable;
+        } catch (RuntimeException unexpected) {
+            decodingProblem = new UnreadableException("Cannot decode the agent's response: " + unexpected);
+        }
+        recovered();
+    }
+
+    @Override
+    public void recovered() {
+        if (decodingProblem != null) {
+            warned(decodingProblem);
+            return;
+        }
         synchronized (this) {
-            if (latest != null) {
+            problem = ended ? problem : null;
+        }
+    }
+
+    /**
+     * Ends the wait for the first value, unless a value or a problem has arrived.
+     *
+     * @param substitute the value to use until an agent responds, or null to make {@link #current} throw
+     */
+    public void timeOut(@Nullable T substitute) {
+        synchronized (this) {
+            if (latest != null || ended || problem != null && !(problem instanceof UnreachableException)) {
                 return;
             }
         }
-        take(whenNothingIsKnown);
+        if (substitute != null) {
+            take(substitute, true);
+        }
+        warned(new UnreachableException("The watch has no value from the cluster yet (" + following.lastFailure()
+                + "). It keeps trying. Start an agent, or set CONSUL_HTTP_ADDR."));
     }
 
-    private void take(T next) {
+    private void take(T next, boolean isFallback) {
         Numbered<T> newest;
         List<WatchReader<T>> now;
         synchronized (this) {
-            problem = null;
+            problem = ended || decodingProblem != null ? problem : null;
+            fallback = isFallback;
+            fallbackRevoked = false;
             if (ended || latest != null && latest.value().equals(next)) {
                 return;
             }
@@ -100,6 +145,10 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
     public void warned(PraetorException found) {
         List<Consumer<? super PraetorException>> now;
         synchronized (this) {
+            if (problem != null && Objects.equals(problem.getMessage(), found.getMessage())) {
+                return;
+            }
+            fallbackRevoked |= fallback && !(found instanceof UnreachableException);
             problem = found;
             wake();
             now = List.copyOf(problemListeners);
@@ -147,7 +196,7 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
         while (true) {
             CompletableFuture<Boolean> change;
             synchronized (this) {
-                if (latest != null) {
+                if (latest != null && !fallbackRevoked) {
                     return latest.value();
                 }
                 if (problem != null) {
@@ -195,7 +244,7 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
         Numbered<T> known;
         synchronized (this) {
             readers.add(reader);
-            known = latest;
+            known = fallbackRevoked ? null : latest;
             if (ended) {
                 reader.end(problem instanceof EndedException ? null : problem);
             }

@@ -2,6 +2,7 @@ package dev.praetor.client.watch;
 
 import dev.praetor.client.EndedException;
 import dev.praetor.client.PraetorException;
+import dev.praetor.client.RefusedException;
 import dev.praetor.client.UnreachableException;
 import dev.praetor.client.http.Addresses;
 import dev.praetor.client.http.AgentResponse;
@@ -15,7 +16,9 @@ import dev.praetor.client.time.ClientThread;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
@@ -32,7 +35,11 @@ public final class WatchLoop {
     private static final Duration BLOCKING_TIMEOUT =
             WatchQuery.WAIT.plus(WatchQuery.WAIT.dividedBy(16)).plusSeconds(10);
 
+    /** Granting a permission does not wake a blocking query, so queries are short while one is missing. */
+    private static final Duration DENIED_WAIT = Duration.ofSeconds(5);
+
     private final Agents agents;
+    private final PermissionCheck permissions;
     private final ClientThread thread;
     private final Addresses addresses;
     private final WatchQuery question;
@@ -46,8 +53,14 @@ public final class WatchLoop {
     private String mark = "";
     private @Nullable AgentResponse latest;
     private @Nullable PraetorException end;
-    private boolean warned;
-    private Future<AgentResponse> pending = new CompletableFuture<>();
+    private @Nullable PraetorException problem;
+    private int permanentFailures;
+    private volatile String lastFailure = "no response";
+
+    /** The followers that have not received {@link #latest}, because they are new or a permission is missing. */
+    private final Set<WatchLoopListener> behind = new HashSet<>();
+
+    private Future<?> pending = new CompletableFuture<>();
     private ClientThread.Timer next = () -> {};
 
     /**
@@ -57,6 +70,7 @@ public final class WatchLoop {
      */
     public WatchLoop(Agents agents, WatchQuery question, Backoff pace, BiConsumer<WatchQuery, AgentResponse> kept) {
         this.agents = agents;
+        this.permissions = new PermissionCheck(agents);
         this.thread = agents.thread();
         this.addresses = agents.addresses();
         this.question = question;
@@ -72,19 +86,32 @@ public final class WatchLoop {
         return contact.silence();
     }
 
+    /** Describes the most recent failure. Thread-safe. */
+    String lastFailure() {
+        return lastFailure;
+    }
+
     /** Adds a listener and sends it the current result, if there is one. */
     public void add(WatchLoopListener follower) {
         followers.add(follower);
         if (end != null) {
             follower.ended(end);
-        } else if (latest != null) {
+        } else if (latest != null && required(follower, latest).isEmpty()) {
             follower.answered(latest);
+        } else if (latest != null) {
+            behind.add(follower);
+            stop();
+            mark = "";
+            next = thread.after(Duration.ZERO, this::ask);
+        } else if (problem != null) {
+            follower.warned(problem);
         }
     }
 
     /** Removes a listener and returns whether any remain. */
     boolean remove(WatchLoopListener follower) {
         followers.remove(follower);
+        behind.remove(follower);
         return !followers.isEmpty();
     }
 
@@ -106,35 +133,74 @@ public final class WatchLoop {
         if (mark.isEmpty()) {
             send(question.plain(), agents.limit());
         } else {
-            send(question.after(mark), BLOCKING_TIMEOUT);
+            send(question.after(mark, behind.isEmpty() ? WatchQuery.WAIT : DENIED_WAIT), BLOCKING_TIMEOUT);
         }
     }
 
     private void send(Request request, Duration limit) {
-        CompletableFuture<AgentResponse> sent = agents.exchanges().send(addresses.get(address), request, limit);
-        pending = sent;
-        Futures.whenDone(sent, (answer, failure) -> {
-            if (sent.isCancelled()) {
-                return;
-            }
-            if (failure != null) {
-                failed(Failures.unwrapped(failure));
-            } else if (answer.status() == 403) {
-                warn(answer.refused(request));
-                failed(new IOException("permission denied"));
-            } else if (answer.status() >= 500 || answer.status() == 429) {
+        send(request, limit, Set.of(), Set.of());
+    }
+
+    /**
+     * Sends the query.
+     *
+     * @param checked the permissions that were checked just before this request
+     * @param missing those of {@code checked} that the token lacks
+     */
+    private void send(Request request, Duration limit, Set<Permission> checked, Set<Permission> missing) {
+        await(agents.exchanges().send(addresses.get(address), request, limit), answer -> {
+            if (ServerFailure.isTemporary(request, answer)) {
                 failed(new ServerFailure(answer));
+            } else if (answer.status() == 403 || answer.status() == 500) {
+                // Permissions are granted and datacenters join, so the query may succeed later.
+                warn(answer.refused(request));
+                failed(new IOException("status " + answer.status()));
             } else if (answer.status() != 200 && answer.status() != 404) {
                 end(answer.refused(request));
             } else if (isForeign(answer)) {
                 warn(answer.status() == 404 ? answer.refused(request) : answer.unreadable());
                 failed(new IOException("not an agent"));
-            } else if (hasNoLeader(answer)) {
+            } else if (hasNoLeader(answer) && (!request.has("stale") || answer.isEmpty())) {
                 failed(new IOException("no cluster leader"));
             } else {
-                answered(answer);
+                verify(answer, checked, missing);
             }
         });
+    }
+
+    /** Makes a future the pending step, which {@link #stop} cancels. */
+    private <T> void await(CompletableFuture<T> step, Consumer<T> then) {
+        pending = step;
+        Futures.whenDone(step, (result, failure) -> {
+            if (failure == null) {
+                then.accept(result);
+            } else if (!step.isCancelled()) {
+                failed(Failures.unwrapped(failure));
+            }
+        });
+    }
+
+    /**
+     * Checks the permissions that a filtered response depends on, then reads again. Without the second read, a
+     * permission that was granted in between would vouch for a response that it did not apply to.
+     */
+    private void verify(AgentResponse answer, Set<Permission> checked, Set<Permission> missing) {
+        if (!answer.saysTheSame(latest)) {
+            behind.addAll(followers);
+        }
+        Set<Permission> required = new HashSet<>();
+        behind.forEach(follower -> required.addAll(required(follower, answer)));
+        if (checked.containsAll(required)) {
+            answered(answer, missing);
+        } else {
+            await(
+                    permissions.missing(question.plain(), required),
+                    lacking -> send(question.plain(), agents.limit(), required, lacking));
+        }
+    }
+
+    private Set<Permission> required(WatchLoopListener follower, AgentResponse answer) {
+        return permissions.mayBeFiltered(answer) ? follower.required(answer) : Set.of();
     }
 
     /** A proxy's own page must neither empty a list nor replace the last known data. */
@@ -150,19 +216,44 @@ public final class WatchLoop {
                 && !answer.header("x-consul-query-backend").equals("streaming");
     }
 
-    private void answered(AgentResponse answer) {
+    private void answered(AgentResponse answer, Set<Permission> missing) {
         contact.found();
         agents.contact().found();
         addresses.answered(address);
         pace.reset();
-        warned = false;
+        if (problem != null) {
+            notifyFollowers(WatchLoopListener::recovered);
+        }
+        problem = null;
+        permanentFailures = 0;
         mark = question.markOf(answer);
         next = thread.after(allowance.take(thread.nanoTime()), this::ask);
-        if (!answer.saysTheSame(latest)) {
-            latest = answer;
+        boolean changed = !answer.saysTheSame(latest) || !behind.isEmpty();
+        latest = answer;
+        notifyFollowers(follower -> deliver(follower, answer, missing));
+        if (changed && behind.isEmpty()) {
             kept.accept(question, answer);
-            notifyFollowers(follower -> follower.answered(answer));
+            agents.exchanges().metrics().report(metrics -> metrics.watchUpdated(question.name()));
         }
+    }
+
+    private void deliver(WatchLoopListener follower, AgentResponse answer, Set<Permission> missing) {
+        if (!behind.contains(follower)) {
+            return;
+        }
+        Set<Permission> lacking = new HashSet<>(required(follower, answer));
+        lacking.retainAll(missing);
+        if (lacking.isEmpty()) {
+            behind.remove(follower);
+            follower.answered(answer);
+        } else {
+            reportFailure();
+            follower.warned(PermissionCheck.denied(lacking));
+        }
+    }
+
+    private void reportFailure() {
+        agents.exchanges().metrics().report(metrics -> metrics.watchFailed(question.name()));
     }
 
     /**
@@ -177,19 +268,26 @@ public final class WatchLoop {
         contact.lost();
         agents.contact().lost();
         mark = "";
+        lastFailure = addresses.get(address) + ": " + Failures.words(failure);
+        reportFailure();
+        RefusedException permanent = Failures.permanent(addresses.get(address), failure);
+        permanentFailures = permanent == null ? 0 : permanentFailures + 1;
+        if (permanent != null && permanentFailures >= addresses.size()) {
+            warn(permanent);
+        }
         boolean busy = failure instanceof ServerFailure answered && answered.isBusy();
         if (busy) {
-            warn(new UnreachableException(addresses.get(address) + ": " + Failures.words(failure)));
+            warn(new UnreachableException(lastFailure));
         }
         address++;
         next = thread.after(pace.afterFailure(busy), this::ask);
     }
 
     /** Warns only once until the next successful response. */
-    private void warn(PraetorException problem) {
-        if (!warned) {
-            warned = true;
-            notifyFollowers(follower -> follower.warned(problem));
+    private void warn(PraetorException found) {
+        if (problem == null) {
+            problem = found;
+            notifyFollowers(follower -> follower.warned(found));
         }
     }
 

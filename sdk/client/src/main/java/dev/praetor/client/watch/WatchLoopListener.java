@@ -2,6 +2,7 @@ package dev.praetor.client.watch;
 
 import dev.praetor.client.PraetorException;
 import dev.praetor.client.http.AgentResponse;
+import java.util.Set;
 
 /** Receives the results of a watch loop, on the client thread. */
 public interface WatchLoopListener {
@@ -14,4 +15,12 @@ public interface WatchLoopListener {
 
     /** Called when the query is invalid or the client is closed. No further responses follow. */
     void ended(PraetorException reason);
+
+    /** Returns the permissions that the token needs before this listener may receive a filtered response. */
+    default Set<Permission> required(AgentResponse response) {
+        return Set.of();
+    }
+
+    /** Called when the query succeeds again after a warning, even if its result has not changed. */
+    default void recovered() {}
 }

@@ -55,6 +55,12 @@ public final class WatchLoops implements AutoCloseable {
             return known == null ? Duration.ZERO : known.silence();
         }
 
+        /** Describes the most recent failure of the query. */
+        String lastFailure() {
+            WatchLoop known = loop;
+            return known == null ? "no response" : known.lastFailure();
+        }
+
         /** Unsubscribes, and stops the loop if this was its last listener. */
         @Override
         public void close() {

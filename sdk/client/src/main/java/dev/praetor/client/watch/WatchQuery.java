@@ -31,14 +31,24 @@ public record WatchQuery(String target, Mark mark) {
         return new WatchQuery(read.target(), Mark.INDEX);
     }
 
+    /** Returns whether the result may be cached on disk. Cached events would be delivered a second time. */
+    boolean isCacheable() {
+        return !target.startsWith("/v1/event/");
+    }
+
+    /** Returns the path without {@code /v1/} and parameters, such as {@code kv/app/colour}. */
+    String name() {
+        return target.split("\\?", 2)[0].replaceFirst("^/v1/", "");
+    }
+
     /** Returns the non-blocking form of the request. */
     Request plain() {
         return Request.get(target);
     }
 
     /** Returns a request that blocks until the result differs from an earlier one. */
-    Request after(String earlier) {
-        return plain().with(mark == Mark.INDEX ? "index" : "hash", earlier).with("wait", WAIT.toSeconds() + "s");
+    Request after(String earlier, Duration wait) {
+        return plain().with(mark == Mark.INDEX ? "index" : "hash", earlier).with("wait", wait.toSeconds() + "s");
     }
 
     /**

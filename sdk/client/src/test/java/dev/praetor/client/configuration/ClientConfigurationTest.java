@@ -1,9 +1,12 @@
 package dev.praetor.client.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.client.PraetorException;
+import dev.praetor.client.UnreachableException;
+import dev.praetor.client.UnreadableException;
 import dev.praetor.client.Watch;
 import dev.praetor.client.http.ClientFixture;
 import java.nio.charset.StandardCharsets;
@@ -119,6 +122,46 @@ final class ClientConfigurationTest {
         assertThat(database.current()).isEqualTo(DEFAULTS);
         answer(1, "database/host", "db1");
         await().until(() -> database.current().host().equals("db1"));
+    }
+
+    @Test
+    void invalidValueAtStartupNeverYieldsDefaults() throws InterruptedException {
+        answer(1, "database/host", "prod-db", "database/port", "54x");
+        assertThatThrownBy(database::current).hasMessageContaining("54x");
+
+        fixture.thread.push(Duration.ofSeconds(10));
+        assertThatThrownBy(database::current).isInstanceOf(UnreadableException.class);
+
+        answer(2, "database/host", "prod-db", "database/port", "54");
+        await().ignoreExceptions().until(() -> database.current().port() == 54);
+    }
+
+    @Test
+    void startupDefaultsAreReportedAndEndWhenAnInvalidValueArrives() throws InterruptedException {
+        BlockingQueue<PraetorException> problems = new LinkedBlockingQueue<>();
+        database.onProblem(problems::add);
+        fixture.server.next();
+        fixture.thread.push(Duration.ofSeconds(5));
+        assertThat(problems.poll(60, TimeUnit.SECONDS)).isInstanceOf(UnreachableException.class);
+
+        answer(1, "database/host", "prod-db", "database/port", "54x");
+        assertThat(problems.poll(60, TimeUnit.SECONDS)).hasMessageContaining("54x");
+        assertThatThrownBy(database::current).isInstanceOf(UnreadableException.class);
+    }
+
+    @Test
+    void ambiguousSpellingsAndBrokenDocumentsAreErrors() throws InterruptedException {
+        BlockingQueue<PraetorException> problems = new LinkedBlockingQueue<>();
+        database.onProblem(problems::add);
+        answer(1, "database/HOST", "a", "database/Host", "b");
+        assertThat(problems.poll(60, TimeUnit.SECONDS)).hasMessageContaining("host is set more than once");
+        answer(2, "database", "host: a\n  port: 1", "database/port", "2");
+        assertThat(problems.poll(60, TimeUnit.SECONDS)).hasMessageContaining("invalid YAML at line 2");
+        answer(3, "database", "host=a", "database/port", "2");
+        assertThat(problems.poll(60, TimeUnit.SECONDS)).hasMessageContaining("not an object");
+        answer(4, "database", "host: a\npool: {size: 2, idle: 1}", "database/pool/size", "3");
+        assertThat(problems.poll(60, TimeUnit.SECONDS)).hasMessageContaining("unknown keys [pool.idle]");
+        assertThat(database.current().pool()).isEqualTo(new Pool(3));
     }
 
     @Test

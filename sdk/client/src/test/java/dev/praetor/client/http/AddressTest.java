@@ -3,6 +3,7 @@ package dev.praetor.client.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.praetor.client.tls.ServerNameTrust;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,7 +45,7 @@ final class AddressTest {
         "a_b, a_b.example.com, false"
     })
     void matchesCertificateNames(String pattern, String host, boolean matches) {
-        assertThat(SocketTls.matches(pattern, host)).isEqualTo(matches);
+        assertThat(ServerNameTrust.matches(pattern, host)).isEqualTo(matches);
     }
 
     /** The JDK would resolve 8500 to the address 0.0.33.52. */

@@ -10,7 +10,6 @@ import dev.praetor.client.PraetorClient;
 import dev.praetor.client.PraetorException;
 import dev.praetor.client.RefusedException;
 import dev.praetor.client.UncertainException;
-import dev.praetor.client.UnreachableException;
 import dev.praetor.client.UnreadableException;
 import dev.praetor.client.Watch;
 import java.nio.file.Path;
@@ -137,7 +136,7 @@ final class ForeignResponseTest {
                 .timeout(Duration.ofMillis(200))
                 .build()) {
             assertThatThrownBy(() -> client.keys().put("a", "1"))
-                    .isInstanceOf(UnreachableException.class)
+                    .isInstanceOf(RefusedException.class)
                     .hasMessageNotContaining("secret");
         }
     }

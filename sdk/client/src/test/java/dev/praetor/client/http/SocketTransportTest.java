@@ -30,7 +30,7 @@ final class SocketTransportTest {
     private Path directory;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final SocketTransport transport = new SocketTransport(null, threads);
+    private final SocketTransport transport = new SocketTransport(TransportSettings.DEFAULT, threads);
     private ServerSocketChannel server;
     private Address address;
 

@@ -8,6 +8,7 @@ import dev.praetor.client.http.Addresses;
 import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Agents;
 import dev.praetor.client.http.Exchanges;
+import dev.praetor.client.http.MetricsReporter;
 import dev.praetor.client.http.Reachability;
 import dev.praetor.client.http.Request;
 import dev.praetor.client.http.Token;
@@ -58,7 +59,7 @@ final class OutageTest {
     void begin() {
         Agents agents = new Agents(
                 thread,
-                new Exchanges(thread, agent, new Token(() -> "", Runnable::run)),
+                new Exchanges(thread, agent, new Token(() -> "", Runnable::run), MetricsReporter.NONE),
                 new Addresses(List.of(Address.parse("127.0.0.1:1"))),
                 new Reachability(thread),
                 Duration.ofSeconds(5));

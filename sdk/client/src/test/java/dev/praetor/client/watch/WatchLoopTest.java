@@ -9,12 +9,14 @@ import dev.praetor.client.http.Addresses;
 import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Agents;
 import dev.praetor.client.http.Exchanges;
+import dev.praetor.client.http.MetricsReporter;
 import dev.praetor.client.http.Reachability;
 import dev.praetor.client.http.Request;
 import dev.praetor.client.http.ScriptedServer;
 import dev.praetor.client.http.ScriptedServer.Asked;
 import dev.praetor.client.http.Token;
 import dev.praetor.client.http.Transport;
+import dev.praetor.client.http.TransportSettings;
 import dev.praetor.client.http.Transports;
 import dev.praetor.client.time.ManualClientThread;
 import java.time.Duration;
@@ -41,7 +43,7 @@ final class WatchLoopTest {
     private final Iterator<String> tokens = List.of("old", "new", "new", "new").iterator();
     private final AtomicInteger sent = new AtomicInteger();
     private int received;
-    private final Transport tcp = new Transports(null, Runnable::run);
+    private final Transport tcp = new Transports(TransportSettings.DEFAULT, Runnable::run);
     private final Transport counted = new Transport() {
         @Override
         public CompletableFuture<AgentResponse> send(Address address, Request request, String token) {
@@ -54,7 +56,8 @@ final class WatchLoopTest {
             tcp.close();
         }
     };
-    private final Exchanges exchanges = new Exchanges(thread, counted, new Token(tokens::next, Runnable::run));
+    private final Exchanges exchanges =
+            new Exchanges(thread, counted, new Token(tokens::next, Runnable::run), MetricsReporter.NONE);
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final Agents agents = new Agents(
             thread,

@@ -1,4 +1,4 @@
-package dev.praetor.client.core;
+package dev.praetor.client.context;
 
 import java.time.Duration;
 import java.util.Set;
@@ -27,7 +27,7 @@ public final class OpenResources {
     }
 
     /** Releases all resources concurrently, waiting at most {@code limit}. */
-    void giveBack(Duration limit) {
+    public void giveBack(Duration limit) {
         CompletableFuture<?>[] begun = all.stream().map(Supplier::get).toArray(CompletableFuture<?>[]::new);
         CompletableFuture.allOf(begun)
                 .completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)

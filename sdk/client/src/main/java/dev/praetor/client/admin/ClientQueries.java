@@ -1,0 +1,95 @@
+package dev.praetor.client.admin;
+
+import dev.praetor.client.InstanceHealth;
+import dev.praetor.client.PreparedQueries;
+import dev.praetor.client.PreparedQuery;
+import dev.praetor.client.RefusedException;
+import dev.praetor.client.context.Cluster;
+import dev.praetor.client.http.AgentResponse;
+import dev.praetor.client.http.Request;
+import dev.praetor.client.http.RetryPolicy;
+import dev.praetor.client.json.Fields;
+import dev.praetor.client.services.InstanceParser;
+import dev.praetor.client.watch.Permission;
+import dev.praetor.client.watch.Visibility;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Implements {@link PreparedQueries} on the HTTP API. Immutable. */
+public record ClientQueries(Cluster cluster) implements PreparedQueries {
+    private static final String PATH = "/v1/query";
+
+    @Override
+    public String put(PreparedQuery query) {
+        Map<String, Object> service = Map.of(
+                "Service", query.service(),
+                "Tags", query.tags(),
+                "OnlyPassing", query.onlyPassing(),
+                "Failover", Map.of("Datacenters", query.failover()));
+        Map<String, Object> body = Map.of("Name", query.name(), "Service", service);
+        Optional<String> id = idOf(query.name());
+        if (id.isEmpty()) {
+            return cluster.call(Request.json("POST", PATH, body), RetryPolicy.NEVER)
+                    .object()
+                    .text("ID");
+        }
+        Request update = Request.json("PUT", PATH + "/" + id.get(), body);
+        cluster.call(update, RetryPolicy.ONCE).confirm(update);
+        return id.get();
+    }
+
+    private Optional<String> idOf(String name) {
+        if (name.isEmpty()) {
+            throw new IllegalArgumentException("The query name must not be empty.");
+        }
+        Visibility visibility = (previous, current) -> Set.of(new Permission("query", name));
+        return cluster.withStale(false).read(Request.get(PATH), visibility).objects().stream()
+                .filter(query -> query.text("Name").equalsIgnoreCase(name))
+                .map(query -> query.text("ID"))
+                .findFirst();
+    }
+
+    @Override
+    public List<PreparedQuery> list() {
+        return cluster.call(Request.get(PATH), RetryPolicy.ALWAYS).objects().stream()
+                .map(ClientQueries::query)
+                .sorted(Comparator.comparing(PreparedQuery::name))
+                .toList();
+    }
+
+    private static PreparedQuery query(Fields query) {
+        Fields service = query.object("Service");
+        return new PreparedQuery(
+                query.text("Name"),
+                service.text("Service"),
+                service.texts("Tags"),
+                Boolean.TRUE.equals(service.tree().get("OnlyPassing")),
+                service.object("Failover").texts("Datacenters"));
+    }
+
+    @Override
+    public List<InstanceHealth> execute(String nameOrId) {
+        Request execute = Request.get(PATH + "/" + Request.segment(nameOrId) + "/execute");
+        AgentResponse response = cluster.ask(execute, RetryPolicy.ALWAYS);
+        if (response.status() != 200) {
+            throw response.refused(execute);
+        }
+        Fields result = response.object();
+        if (response.isFiltered() && result.objects("Nodes").isEmpty()) {
+            throw new RefusedException(
+                    "ACLs hide all results of the query " + nameOrId + ". The token needs service:read on \""
+                            + result.text("Service") + "\" and node:read on its nodes.");
+        }
+        return result.objects("Nodes").stream().map(InstanceParser::health).toList();
+    }
+
+    @Override
+    public void delete(String name) {
+        idOf(name)
+                .map(id -> Request.delete(PATH + "/" + id))
+                .ifPresent(delete -> cluster.call(delete, RetryPolicy.NEVER).confirm(delete));
+    }
+}

@@ -1,0 +1,80 @@
+package dev.praetor.client.configuration;
+
+import dev.praetor.client.PraetorException;
+import dev.praetor.client.UnreadableException;
+import dev.praetor.client.http.AgentResponse;
+import dev.praetor.client.json.FieldUsage;
+import dev.praetor.client.json.JsonAdapter;
+import dev.praetor.client.json.JsonAdapters;
+import dev.praetor.client.json.JsonException;
+import dev.praetor.client.keys.Entry;
+import dev.praetor.client.watch.Decoder;
+import dev.praetor.client.watch.Permission;
+import dev.praetor.client.watch.Visibility;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Decodes the value at one path of a configuration. Confined to the client thread. */
+final class Binding<T> implements Decoder<T>, Visibility {
+    private final Settings settings;
+    private final JsonAdapter<T> adapter;
+    private final T defaults;
+
+    /** The components that the last accepted value set. */
+    private Set<String> bound = Set.of();
+
+    Binding(Settings settings, T defaults) {
+        this.settings = settings;
+        this.adapter = JsonAdapters.like(defaults);
+        this.defaults = defaults;
+    }
+
+    @Override
+    public T decode(AgentResponse response, Consumer<PraetorException> warnings) {
+        FieldUsage usage = new FieldUsage();
+        T value = defaults;
+        try {
+            Object tree = settings.tree(Entry.all(response));
+            if (tree != null) {
+                value = adapter.read(tree, "", defaults);
+                adapter.inspect(tree, "", usage);
+            }
+        } catch (JsonException invalid) {
+            throw rejected(invalid.getMessage());
+        }
+        if (!usage.unknown().isEmpty()) {
+            String unknown = "unknown keys " + usage.unknown();
+            Set<String> unset = new TreeSet<>(bound);
+            unset.removeAll(usage.bound());
+            // Probably a misspelled key has replaced a correct one.
+            if (!unset.isEmpty()) {
+                throw rejected(unknown + ", and " + unset + " would revert to the default");
+            }
+            warnings.accept(
+                    new UnreadableException(settings.key() + ": ignoring " + unknown + ". Check the spelling."));
+        }
+        bound = usage.bound();
+        return value;
+    }
+
+    private UnreadableException rejected(@Nullable String reason) {
+        return new UnreadableException(settings.key() + ": " + reason + ". Keeping the previous values.");
+    }
+
+    /** Hidden keys elsewhere under the configuration's prefix do not matter. */
+    @Override
+    public Set<Permission> required(@Nullable AgentResponse previous, AgentResponse current) {
+        Set<Permission> required = Entry.removed(previous, current, settings::isAffectedBy);
+        String children = settings.path().isEmpty() ? settings.key() : settings.key() + "/";
+        boolean found = Entry.all(current).stream().map(Entry::key).anyMatch(settings::isAffectedBy);
+        if (current.isFiltered()) {
+            required.add(Permission.existingKeys(found ? children : settings.topKey()));
+        }
+        if (!found && (current.isEmpty() || !current.isFiltered())) {
+            required.add(Permission.key(children));
+        }
+        return required;
+    }
+}

@@ -1,0 +1,28 @@
+package dev.praetor.client.configuration;
+
+import dev.praetor.client.Configuration;
+import dev.praetor.client.Watch;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/** The watches behind {@link Configuration#get}, which live as long as their client. Thread-safe. */
+public final class ValueCache {
+    /** Bounds the memory of an application that computes its paths or defaults. */
+    static final int MAX_WATCHES = 1_000;
+
+    /** In access order. Guarded by {@code this}. */
+    private final Map<Object, Watch<?>> watches = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** Returns the watch for a key, starting it if necessary. Closes the least recently used watch when full. */
+    @SuppressWarnings("unchecked") // The key contains the default value, which determines the type.
+    synchronized <T> Watch<T> get(Object key, Supplier<Watch<T>> start) {
+        Watch<?> watch = watches.computeIfAbsent(key, absent -> start.get());
+        if (watches.size() > MAX_WATCHES) {
+            Object eldest = watches.keySet().iterator().next();
+            Objects.requireNonNull(watches.remove(eldest)).close();
+        }
+        return (Watch<T>) watch;
+    }
+}

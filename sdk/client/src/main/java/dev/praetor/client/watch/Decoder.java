@@ -1,0 +1,16 @@
+package dev.praetor.client.watch;
+
+import dev.praetor.client.PraetorException;
+import dev.praetor.client.http.AgentResponse;
+import java.util.function.Consumer;
+
+/** Converts the responses of one watch to its values. Called on the client thread. */
+public interface Decoder<T> {
+    /**
+     * Decodes a response.
+     *
+     * @param warnings receives a problem that does not invalidate the value
+     * @throws PraetorException to keep the previous value
+     */
+    T decode(AgentResponse response, Consumer<PraetorException> warnings);
+}
