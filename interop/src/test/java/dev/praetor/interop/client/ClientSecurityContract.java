@@ -62,7 +62,10 @@ abstract class ClientSecurityContract extends SecuredAgentContract {
         return agent.builder().token(agent.token(policy, rules)).build();
     }
 
-    /** Consul answers a blocking query with the permissions that it started with, so one change may not be enough. */
+    /**
+     * Consul answers a blocking query with the permissions that it started with, so one change may not be enough. A
+     * streamed health query notices only when its one-minute wait ends.
+     */
     private static void changeUntil(Runnable change, BooleanSupplier done) {
         await().atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(500))

@@ -1,5 +1,6 @@
 package dev.praetor.client.context;
 
+import dev.praetor.client.EndedException;
 import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Agents;
 import dev.praetor.client.http.Calls;
@@ -90,6 +91,9 @@ public record Cluster(
     public <T> LiveWatch<T> watch(
             Request read, Executor calledOn, Visibility visibility, Decoder<T> decoder, @Nullable T fallback) {
         LiveWatch<T> watch = new LiveWatch<>(loops, WatchQuery.about(there(read)), calledOn, decoder, visibility);
+        if (workers.isShutdown()) {
+            watch.ended(new EndedException("The client is closed."));
+        }
         // Going through the client thread puts this timer after the one that recalls last-known data.
         agents.thread().execute(() -> agents.thread().after(agents.limit(), () -> watch.timeOut(fallback)));
         return watch;

@@ -78,7 +78,7 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
         decodingProblem = null;
         try {
             T next = decoder.decode(answer, warning -> decodingProblem = warning);
-            accepted = visibility == Visibility.UNFILTERED ? null : answer;
+            accepted = answer;
             take(next, false);
         } catch (PraetorException unreadable) {
             decodingProblem = unreadable;
@@ -123,7 +123,10 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
         synchronized (this) {
             problem = ended || decodingProblem != null ? problem : null;
             fallback = isFallback;
-            fallbackRevoked = false;
+            if (fallbackRevoked) {
+                fallbackRevoked = false;
+                wake();
+            }
             if (ended || latest != null && latest.value().equals(next)) {
                 return;
             }
@@ -220,7 +223,7 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
                 if (ended && problem != null && !(problem instanceof EndedException)) {
                     throw problem;
                 }
-                if (ended || latest != null && latest.number() > seen) {
+                if (ended || latest != null && latest.number() > seen && !fallbackRevoked) {
                     return ended ? null : latest;
                 }
                 change = changed;

@@ -241,8 +241,10 @@ public final class WatchLoop {
         if (!behind.contains(follower)) {
             return;
         }
-        Set<Permission> lacking = new HashSet<>(required(follower, answer));
-        lacking.retainAll(missing);
+        Set<Permission> lacking = new HashSet<>(missing);
+        if (!lacking.isEmpty()) {
+            lacking.retainAll(required(follower, answer));
+        }
         if (lacking.isEmpty()) {
             behind.remove(follower);
             follower.answered(answer);

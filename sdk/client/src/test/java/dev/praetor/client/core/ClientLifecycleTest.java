@@ -1,8 +1,10 @@
 package dev.praetor.client.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.client.EndedException;
 import dev.praetor.client.PraetorClient;
 import dev.praetor.client.PraetorClient.Status;
 import dev.praetor.client.http.ScriptedServer;
@@ -55,5 +57,16 @@ final class ClientLifecycleTest {
         assertThat(status.leader()).isEmpty();
         client.close();
         assertThat(client.status().reachable()).isFalse();
+    }
+
+    @Test
+    void watchOfAClosedClientDoesNotBlock() {
+        PraetorClient client;
+        try (ScriptedServer server = new ScriptedServer()) {
+            client = PraetorClient.builder().addresses(server.url()).build();
+        }
+        client.close();
+
+        assertThatThrownBy(() -> client.configuration("a").get("b", 1)).isInstanceOf(EndedException.class);
     }
 }

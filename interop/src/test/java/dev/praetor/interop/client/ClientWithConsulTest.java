@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs the Java client contract against a real Consul. */
 @Tag("slow")
-final class OwnClientWithConsulTest extends OwnClientContract {
+final class ClientWithConsulTest extends ClientContract {
 
     @Override
     TestAgent launch(Path folder, List<String> flags) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compiles every example in the Java client's documentation, and runs the examples in class-level Javadoc. */
 @Tag("slow")
-final class OwnClientExamplesTest {
+final class ClientSnippetsTest {
 
     private static final String BEGIN = "{@snippet lang = java :";
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests gRPC channels that discover their servers through the Java client. */
-final class OwnClientGrpcTest {
+final class ClientGrpcTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Service ORDERS = Service.named("orders");

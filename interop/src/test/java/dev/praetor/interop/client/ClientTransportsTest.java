@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the Java client over Unix sockets, and over HTTPS with certificates from {@code praetor tls}. */
-final class OwnClientTransportsTest {
+final class ClientTransportsTest {
 
     @TempDir
     private Path directory;

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Contract tests for the Java client, run against a live agent. */
-abstract class OwnClientContract {
+abstract class ClientContract {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a service is deregistered when the application process exits or is killed. */
 @Tag("slow")
-final class OwnClientProcessTest {
+final class ClientProcessTest {
 
     @TempDir
     private static Path directory;

@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a closed channel stops querying the agent. */
-final class OwnClientGrpcEndTest {
+final class ClientGrpcShutdownTest {
 
     private static final int PATIENCE_MILLIS = 60_000;
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Runs the Java client contract against the packaged binary. */
-final class OwnClientTest extends OwnClientContract {
+final class ClientTest extends ClientContract {
 
     @Override
     TestAgent launch(Path folder, List<String> flags) {
