@@ -94,19 +94,19 @@ final class ClientGrpcTest {
                 .until(() -> answering(channel).equals(Set.of(names)));
     }
 
-    private void awaitRefusalThatNames(String service) {
+    private void awaitUnavailable(String message) {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThatExceptionOfType(StatusRuntimeException.class)
                         .isThrownBy(() -> GrpcEcho.who(channel))
                         .satisfies(refusal ->
                                 assertThat(refusal.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE))
-                        .withMessageContaining("No healthy instance of " + service));
+                        .withMessageContaining(message));
     }
 
     @Test
     void channelFollowsInstancesThatComeAndGo() throws IOException {
         open("praetor:///orders");
-        awaitRefusalThatNames("orders");
+        awaitUnavailable("No healthy instance of orders");
         Registration one = begin("one", ORDERS);
         awaitAnswersOf("one");
         Registration other = begin("other", ORDERS);
@@ -115,7 +115,7 @@ final class ClientGrpcTest {
         awaitAnswersOf("other");
         other.close();
         servers.forEach(GrpcEcho::close);
-        awaitRefusalThatNames("orders");
+        awaitUnavailable("No healthy instance of orders");
         begin("late", ORDERS);
         awaitAnswersOf("late");
     }
@@ -144,7 +144,7 @@ final class ClientGrpcTest {
         awaitAnswersOf("one");
         channel.shutdownNow();
         open("praetor://dc2/orders");
-        awaitRefusalThatNames("orders");
+        awaitUnavailable("No path to datacenter");
     }
 
     @Test
@@ -152,7 +152,7 @@ final class ClientGrpcTest {
         int port = agent.httpPort();
         agent.kill();
         open("praetor:///orders");
-        awaitRefusalThatNames("orders");
+        awaitUnavailable("No healthy instance of orders");
         agent = TestAgent.launch(Executable.path(), directory, List.of("-dev", "-http-port", Integer.toString(port)));
         begin("one", ORDERS);
         awaitAnswersOf("one");

@@ -67,7 +67,7 @@ abstract class ClientSecurityContract extends SecuredAgentContract {
      * streamed health query notices only when its one-minute wait ends.
      */
     private static void changeUntil(Runnable change, BooleanSupplier done) {
-        await().atMost(Duration.ofSeconds(60))
+        await().atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> {
                     change.run();
