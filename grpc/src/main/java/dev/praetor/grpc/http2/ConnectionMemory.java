@@ -20,10 +20,23 @@ final class ConnectionMemory {
 
     private final PortBudget budget;
     private final String address;
-    private final IdentityHashMap<byte[], int[]> responses = new IdentityHashMap<>(4);
+    private final IdentityHashMap<byte[], Queued> responses = new IdentityHashMap<>(4);
     private long used;
     private long reserved;
     private boolean closed;
+
+    /** The entry that was used last. A change goes out on all streams in a row, so it is usually the next one too. */
+    private @Nullable Queued recent;
+
+    /** A response and the number of its queued parts, across all calls. */
+    private static final class Queued {
+        private final byte[] response;
+        private int parts;
+
+        Queued(byte[] response) {
+            this.response = response;
+        }
+    }
 
     /** Takes over a connection that {@link PortBudget#connect} has already charged {@link #IDLE} bytes. */
     ConnectionMemory(PortBudget budget, String address) {
@@ -70,28 +83,37 @@ final class ConnectionMemory {
         if (rejection != null) {
             return rejection;
         }
-        int[] queued = responses.get(response);
-        if (queued != null) {
-            queued[0] += parts;
-            return null;
+        Queued queued = find(response);
+        if (queued == null) {
+            rejection = budget.retain(address, response);
+            if (rejection != null) {
+                resize(overhead, 0, false);
+                return rejection;
+            }
+            queued = new Queued(response);
+            responses.put(response, queued);
         }
-        rejection = budget.retain(address, response);
-        if (rejection == null) {
-            responses.put(response, new int[] {parts});
-        } else {
-            resize(overhead, 0, false);
-        }
-        return rejection;
+        queued.parts += parts;
+        return null;
     }
 
     /** Releases one part of a response. */
     void release(byte[] response) {
         resize(QUEUED_PART, 0, false);
-        int[] queued = responses.get(response);
-        if (queued != null && --queued[0] == 0) {
+        Queued queued = find(response);
+        if (queued != null && --queued.parts == 0) {
             responses.remove(response);
+            recent = null;
             budget.release(address, response);
         }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Shared responses are the same array.
+    private @Nullable Queued find(byte[] response) {
+        if (recent == null || recent.response != response) {
+            recent = responses.get(response);
+        }
+        return recent;
     }
 
     /** Releases the connection's own memory. Its calls release theirs as they finish. */

@@ -3,11 +3,8 @@ package dev.praetor.grpc.http2;
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
@@ -35,8 +32,8 @@ final class IncomingCall implements Responder {
     private @Nullable Runnable closed;
     private @Nullable Future<?> timer;
 
-    /** The responses that the connection has not written yet, one entry for each part. */
-    private final Queue<byte[]> unsent = new ArrayDeque<>(2);
+    /** The number of response parts that the connection has not written yet. */
+    private int unsentParts;
 
     private long headerBytes;
     private long charged;
@@ -145,7 +142,7 @@ final class IncomingCall implements Responder {
 
     /** Records a complete streamed message. There is no deadline for the next one. */
     void messageReceived() {
-        waiting = !unsent.isEmpty();
+        waiting = unsentParts > 0;
     }
 
     /** Records that the client has started a message but not finished it. */
@@ -157,13 +154,13 @@ final class IncomingCall implements Responder {
 
     /** Returns whether the client keeps sending requests without reading the responses. */
     boolean isOverrun() {
-        return unsent.size() > MAX_UNSENT_PARTS;
+        return unsentParts > MAX_UNSENT_PARTS;
     }
 
     /** Records that the request is complete. */
     void received() {
         request = null;
-        waiting = !unsent.isEmpty();
+        waiting = unsentParts > 0;
     }
 
     /**
@@ -186,51 +183,53 @@ final class IncomingCall implements Responder {
 
     @Override
     public void send(byte[] messages) {
-        connection.onLoop(() -> {
-            handlerResponded();
-            if (ended || messages.length == 0) {
-                return;
-            }
-            int parts = ServerConnection.parts(messages);
-            Status rejection = connection.memory().retain(messages, parts);
-            if (rejection != null) {
-                abort(rejection);
-                return;
-            }
-            if (!headersSent) {
-                headersSent = true;
-                connection.writeHeaders(stream);
-            }
-            if (unsent.isEmpty()) {
-                startWaiting();
-            }
-            for (int part = 0; part < parts; part++) {
-                unsent.add(messages);
-            }
-            connection.write(stream, messages, this::written);
-        });
+        // Subscriptions send from the event loop, for thousands of calls in a row.
+        if (connection.loop().inEventLoop()) {
+            write(messages);
+        } else {
+            connection.loop().execute(() -> write(messages));
+        }
     }
 
-    private void written(ChannelFuture done) {
-        byte[] messages = unsent.poll();
-        if (messages == null) {
+    private void write(byte[] messages) {
+        handlerResponded();
+        if (ended || messages.length == 0) {
             return;
         }
+        int parts = ServerConnection.parts(messages);
+        Status rejection = connection.memory().retain(messages, parts);
+        if (rejection != null) {
+            abort(rejection);
+            return;
+        }
+        if (!headersSent) {
+            headersSent = true;
+            connection.writeHeaders(stream);
+        }
+        if (unsentParts == 0) {
+            startWaiting();
+        }
+        unsentParts += parts;
+        connection.write(stream, messages, this);
+    }
+
+    /** Called once for each part of a response, when it has been written or discarded. */
+    void partDone(byte[] messages, boolean written) {
         connection.memory().release(messages);
-        if (!unsent.isEmpty()) {
+        if (--unsentParts > 0) {
             startWaiting();
             return;
         }
         waiting = ended;
         Runnable listener = drained;
-        if (listener != null && !ended && done.isSuccess()) {
+        if (listener != null && !ended && written) {
             listener.run();
         }
     }
 
     @Override
     public boolean isDrained() {
-        return unsent.isEmpty();
+        return unsentParts == 0;
     }
 
     @Override
@@ -289,8 +288,6 @@ final class IncomingCall implements Responder {
         streamClosed = true;
         ended = true;
         request = null;
-        unsent.forEach(connection.memory()::release);
-        unsent.clear();
         if (dispatched) {
             cancelTimer();
             timer = connection.schedule(

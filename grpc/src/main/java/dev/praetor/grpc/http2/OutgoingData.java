@@ -1,41 +1,34 @@
 package dev.praetor.grpc.http2;
 
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2RemoteFlowController;
 import org.jspecify.annotations.Nullable;
 
-/** Stream data that is written as the flow control window allows. Confined to the connection's event loop. */
-final class OutgoingData implements Http2RemoteFlowController.FlowControlled {
+/**
+ * One part of a response, written as the flow control window allows. It reports to its call exactly once, when it has
+ * left the process or was discarded. Confined to the connection's event loop.
+ */
+final class OutgoingData implements Http2RemoteFlowController.FlowControlled, ChannelFutureListener {
 
+    private final IncomingCall call;
     private final DataFrames frames;
     private final int stream;
     private final byte[] data;
     private final int end;
     private final int maxFrameSize;
-    private final ChannelFutureListener listener;
     private int start;
+    private boolean reported;
 
-    /**
-     * Creates data to queue in the flow controller.
-     *
-     * @param listener notified when the last write succeeds or fails, but not if the stream ends first
-     */
-    OutgoingData(
-            DataFrames frames,
-            int stream,
-            byte[] data,
-            int start,
-            int end,
-            int maxFrameSize,
-            ChannelFutureListener listener) {
+    OutgoingData(IncomingCall call, DataFrames frames, int stream, byte[] data, int start, int end, int maxFrameSize) {
+        this.call = call;
         this.frames = frames;
         this.stream = stream;
         this.data = data;
         this.start = start;
         this.end = end;
         this.maxFrameSize = maxFrameSize;
-        this.listener = listener;
     }
 
     @Override
@@ -48,7 +41,7 @@ final class OutgoingData implements Http2RemoteFlowController.FlowControlled {
         int stop = Math.min(end, start + allowed);
         while (start < stop) {
             int length = Math.min(maxFrameSize, stop - start);
-            frames.write(stream, data, start, length, start + length == end ? listener : null);
+            frames.write(stream, data, start, length, start + length == end ? this : null);
             start += length;
         }
     }
@@ -60,11 +53,23 @@ final class OutgoingData implements Http2RemoteFlowController.FlowControlled {
 
     @Override
     public void writeComplete() {
-        // The write's future notifies the listener.
+        // The data is still queued for the socket until operationComplete.
     }
 
     @Override
     public void error(@Nullable ChannelHandlerContext context, Throwable cause) {
-        // The stream has ended, and its call is notified separately.
+        report(false);
+    }
+
+    @Override
+    public void operationComplete(ChannelFuture written) {
+        report(written.isSuccess());
+    }
+
+    private void report(boolean success) {
+        if (!reported) {
+            reported = true;
+            call.partDone(data, success);
+        }
     }
 }

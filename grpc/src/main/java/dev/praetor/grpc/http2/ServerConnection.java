@@ -7,7 +7,6 @@ import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.rpc.CallOrigin;
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
@@ -18,7 +17,6 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.concurrent.EventExecutor;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -44,6 +42,7 @@ final class ServerConnection extends Http2EventAdapter {
     private final Http2ConnectionHandler handler;
     private final DataFrames frames;
     private final ChannelHandlerContext context;
+    private final EventExecutor loop;
     private final Methods methods;
     private final GrpcLimits limits;
     private final ConnectionMemory memory;
@@ -67,6 +66,7 @@ final class ServerConnection extends Http2EventAdapter {
         this.handler = handler;
         this.frames = frames;
         this.context = context;
+        this.loop = context.executor();
         this.methods = methods;
         this.limits = limits;
         this.memory = memory;
@@ -91,7 +91,7 @@ final class ServerConnection extends Http2EventAdapter {
     }
 
     Future<?> schedule(Runnable task, long nanos) {
-        return context.executor().schedule(task, nanos, TimeUnit.NANOSECONDS);
+        return loop.schedule(task, nanos, TimeUnit.NANOSECONDS);
     }
 
     /** Schedules the next check for stalled calls and for a silent client. */
@@ -331,13 +331,12 @@ final class ServerConnection extends Http2EventAdapter {
         return limits;
     }
 
-    Executor loop() {
-        return context.executor();
+    EventExecutor loop() {
+        return loop;
     }
 
     /** Runs a task on the event loop, inline if this is the event loop thread. */
     void onLoop(Runnable task) {
-        EventExecutor loop = context.executor();
         if (loop.inEventLoop()) {
             task.run();
         } else {
@@ -355,16 +354,15 @@ final class ServerConnection extends Http2EventAdapter {
         return (messages.length + PART_BYTES - 1) / PART_BYTES;
     }
 
-    /** Writes messages. The listener is notified once per part, when its write succeeds or fails. */
-    void write(Http2Stream stream, byte[] messages, ChannelFutureListener listener) {
+    /** Writes messages. The call is notified once per part, when it is written or discarded. */
+    void write(Http2Stream stream, byte[] messages, IncomingCall call) {
         int maxFrameSize = handler.encoder().configuration().frameSizePolicy().maxFrameSize();
         for (int start = 0; start < messages.length; start += PART_BYTES) {
             int end = Math.min(start + PART_BYTES, messages.length);
             handler.encoder()
                     .flowController()
                     .addFlowControlled(
-                            stream,
-                            new OutgoingData(frames, stream.id(), messages, start, end, maxFrameSize, listener));
+                            stream, new OutgoingData(call, frames, stream.id(), messages, start, end, maxFrameSize));
         }
         flush();
     }
@@ -384,7 +382,7 @@ final class ServerConnection extends Http2EventAdapter {
     private void flush() {
         if (!flushScheduled) {
             flushScheduled = true;
-            context.executor().execute(() -> {
+            loop.execute(() -> {
                 flushScheduled = false;
                 handler.flush(context);
             });

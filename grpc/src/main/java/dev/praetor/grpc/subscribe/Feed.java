@@ -13,6 +13,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.Indexed;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -42,16 +43,20 @@ final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
     private final Subject subject;
     private final Consumer<Feed> onEnd;
     private final Set<Subscriber> subscribers = new LinkedHashSet<>();
-    private @Nullable QuerySubscription<List<CheckServiceNode>> following;
+    private @Nullable QuerySubscription<List<CheckServiceNode>> subscription;
     private boolean ended;
-    private volatile @Nullable Newest newest;
+
+    /** The subscribers by event loop, or {@code null} if they have changed since the last delivery. */
+    private @Nullable Map<Executor, List<Subscriber>> byLoop;
+
+    private volatile @Nullable Latest latest;
 
     /** The latest result and the step that led to it. */
-    private record Newest(RpcResponse<Indexed<List<CheckServiceNode>>> answer, Step step) {
+    private record Latest(RpcResponse<Indexed<List<CheckServiceNode>>> response, Step step) {
 
         byte[] snapshot() {
-            Indexed<List<CheckServiceNode>> result = answer.value();
-            return answer.encodings().get(SNAPSHOT, () -> EventWriter.snapshot(result.index(), result.value()));
+            Indexed<List<CheckServiceNode>> result = response.value();
+            return response.encodings().get(SNAPSHOT, () -> EventWriter.snapshot(result.index(), result.value()));
         }
     }
 
@@ -77,10 +82,11 @@ final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
             }
             first = subscribers.isEmpty();
             subscribers.add(subscriber);
+            byLoop = null;
         }
         if (first) {
             follow();
-        } else if (newest != null) {
+        } else if (latest != null) {
             // Encoding the snapshot can be slow, and this may be an event loop thread.
             watches.turn().whenDone(turn -> begin(subscriber, turn));
         }
@@ -88,19 +94,19 @@ final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
     }
 
     private void follow() {
-        QuerySubscription<List<CheckServiceNode>> begun = watches.follow(subject.query(), subject.sight(), this);
-        boolean unwanted;
+        QuerySubscription<List<CheckServiceNode>> started = watches.follow(subject.query(), subject.sight(), this);
+        boolean alreadyEnded;
         synchronized (this) {
-            following = begun;
-            unwanted = ended;
+            subscription = started;
+            alreadyEnded = ended;
         }
-        if (unwanted) {
-            begun.close();
+        if (alreadyEnded) {
+            started.close();
         }
     }
 
     private void begin(Subscriber subscriber, Outcome<Boolean> turn) {
-        Newest now = newest;
+        Latest now = latest;
         if (turn instanceof Outcome.Failure<Boolean>(Throwable cause)) {
             subscriber.end(RpcStatuses.of(cause));
         } else if (now != null) {
@@ -110,6 +116,7 @@ final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
 
     void remove(Subscriber subscriber) {
         synchronized (this) {
+            byLoop = null;
             if (!subscribers.remove(subscriber) || !subscribers.isEmpty()) {
                 return;
             }
@@ -122,7 +129,7 @@ final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
         QuerySubscription<List<CheckServiceNode>> last;
         synchronized (this) {
             ended = true;
-            last = following;
+            last = subscription;
         }
         onEnd.accept(this);
         if (last != null) {
@@ -140,36 +147,50 @@ final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
 
     @Override
     public void changed(RpcResponse<Indexed<List<CheckServiceNode>>> result) {
-        Newest before = newest;
+        Latest before = latest;
         if (before == null) {
-            Newest first = new Newest(result, new Step());
-            newest = first;
+            Latest first = new Latest(result, new Step());
+            latest = first;
             byte[] snapshot = first.snapshot();
             subscribers().forEach(subscriber -> subscriber.begin(snapshot, first.step()));
             return;
         }
         List<Change> changes =
-                Change.between(before.answer().value().value(), result.value().value());
+                Change.between(before.response().value().value(), result.value().value());
         if (changes.isEmpty()) {
-            newest = new Newest(result, before.step());
+            latest = new Latest(result, before.step());
             return;
         }
         byte[] events = EventWriter.changes(result.value().index(), changes);
         if (events.length > MAX_BATCH_BYTES) {
-            newest = new Newest(result, new Step());
+            latest = new Latest(result, new Step());
             endAll(RESET);
             return;
         }
-        newest = new Newest(result, before.step().then(events));
+        latest = new Latest(result, before.step().then(events));
         deliver();
     }
 
     /** Submits one task per event loop. */
     private void deliver() {
-        subscribers().stream()
-                .collect(Collectors.groupingBy(Subscriber::loop))
-                .forEach((Executor loop, List<Subscriber> group) -> loop.execute(
-                        () -> group.forEach(subscriber -> Tasks.run("stream_delivery", subscriber::deliver))));
+        subscribersByLoop().forEach((loop, group) -> loop.execute(() -> deliver(group)));
+    }
+
+    private static void deliver(List<Subscriber> group) {
+        for (Subscriber subscriber : group) {
+            try {
+                subscriber.deliver();
+            } catch (RuntimeException | Error failure) {
+                Tasks.failed("stream_delivery", failure);
+            }
+        }
+    }
+
+    private synchronized Map<Executor, List<Subscriber>> subscribersByLoop() {
+        if (byLoop == null) {
+            byLoop = subscribers.stream().collect(Collectors.groupingBy(Subscriber::loop));
+        }
+        return byLoop;
     }
 
     @Override
