@@ -1,19 +1,25 @@
 package dev.praetor.grpc;
 
 import dev.praetor.grpc.Status.Code;
+import dev.praetor.grpc.acl.AclProto;
 import dev.praetor.grpc.acl.Login;
 import dev.praetor.grpc.acl.Logout;
+import dev.praetor.grpc.discovery.DiscoveryProto;
 import dev.praetor.grpc.discovery.ReadyServers;
 import dev.praetor.grpc.discovery.WatchServers;
+import dev.praetor.grpc.dns.DnsProto;
 import dev.praetor.grpc.health.Health;
+import dev.praetor.grpc.health.HealthProto;
+import dev.praetor.grpc.operator.OperatorProto;
 import dev.praetor.grpc.operator.TransferLeader;
+import dev.praetor.grpc.proto.Service;
 import dev.praetor.grpc.reflection.Reflection;
 import dev.praetor.protocol.Router;
 import dev.praetor.server.ServerNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 
 /**
  * The methods served on the gRPC ports, {@code ports.grpc} and {@code ports.grpc_tls} (wire-grpc.md sections 2 and 7).
@@ -52,12 +58,12 @@ public final class PublicMethods {
                 .add(
                         WATCH_SERVERS,
                         limited.apply(WATCH_SERVERS, new WatchServers(ReadyServers.of(node), node.admission())));
-        return common(methods, router, dns, limited);
+        return common(methods, List.of(DiscoveryProto.SERVICE), router, dns, limited);
     }
 
     /** Returns the methods of a client agent. Server discovery is available only on servers. */
     public static Methods ofClient(Router router, Method dns) {
-        return common(new Methods.Builder(), router, dns, (_, method) -> method);
+        return common(new Methods.Builder(), List.of(), router, dns, (_, method) -> method);
     }
 
     /** Adds the methods that are also served on the server port. */
@@ -69,14 +75,17 @@ public final class PublicMethods {
     }
 
     private static Methods common(
-            Methods.Builder methods, Router router, Method dns, BiFunction<String, Method, Method> limited) {
+            Methods.Builder methods,
+            List<Service> added,
+            Router router,
+            Method dns,
+            BiFunction<String, Method, Method> limited) {
         addToEach(methods, router, limited).add(DNS_QUERY, limited.apply(DNS_QUERY, dns));
         Set<String> healthy = Set.copyOf(methods.services());
         methods.add(HEALTH + "/Check", new Health(healthy, false)).add(HEALTH + "/Watch", new Health(healthy, true));
-        List<String> all = Stream.concat(methods.services().stream(), Reflection.NAMES.stream())
-                .sorted()
-                .toList();
-        Reflection.NAMES.forEach(name -> methods.add(name + "/ServerReflectionInfo", new Reflection(all)));
+        List<Service> services = new ArrayList<>(added);
+        services.addAll(List.of(AclProto.SERVICE, OperatorProto.SERVICE, DnsProto.SERVICE, HealthProto.SERVICE));
+        Reflection.addTo(methods, services);
         MESH_SERVICES.forEach(name -> methods.disable(
                 name, new Status(Code.UNIMPLEMENTED, name + " is not served yet: there is no service mesh")));
         return methods.build();

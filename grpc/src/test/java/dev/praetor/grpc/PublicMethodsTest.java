@@ -3,6 +3,7 @@ package dev.praetor.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.UnknownFieldSet;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.grpc.proto.MessageReader;
 import dev.praetor.grpc.proto.MessageWriter;
@@ -36,14 +37,16 @@ final class PublicMethodsTest {
 
     private final SleepingTimers timers = new SleepingTimers("test-timers");
     private ServerNode node;
+    private Methods methods;
     private GrpcServer server;
     private GrpcClient client;
 
     @BeforeEach
     void start() throws IOException {
         node = GuardedNode.start(timers);
-        server = new GrpcServer(PublicMethods.ofServer(
-                node, node.router(), (_, responder) -> responder.end(Status.OK), (_, method) -> method));
+        methods = PublicMethods.ofServer(
+                node, node.router(), (_, responder) -> responder.end(Status.OK), (_, method) -> method);
+        server = new GrpcServer(methods);
         client = new GrpcClient(server.address());
         await().until(() -> node.consensus().leadership().leading());
     }
@@ -68,6 +71,16 @@ final class PublicMethodsTest {
         io.grpc.Status end = call(method, "", request).end();
         assertThat(end.getCode()).hasToString(code);
         assertThat(end.getDescription()).isEqualTo(text);
+    }
+
+    @Test
+    void reflectionDescribesEveryServedMethod() {
+        GrpcClient.Call call = client.talk("grpc.reflection.v1.ServerReflection/ServerReflectionInfo");
+        assertThat(methods.names()).hasSize(9).allSatisfy(name -> {
+            call.say(new MessageWriter().text(4, name.replace('/', '.')).toByteArray());
+            // Field 4 of the response is the file, and field 7 would be an error.
+            assertThat(UnknownFieldSet.parseFrom(call.message()).asMap()).containsOnlyKeys(2, 4);
+        });
     }
 
     private ACLToken newToken() {
@@ -125,7 +138,9 @@ final class PublicMethodsTest {
     void loginAndLogoutErrorsMatchConsul() {
         assertFails(
                 PublicMethods.LOGIN,
-                new MessageWriter().text(1, "none").textMap(3, java.util.Map.of("pod", "a")),
+                new MessageWriter()
+                        .text(1, "none")
+                        .message(3, "pod", (entry, key) -> entry.text(1, key).text(2, "a")),
                 "INVALID_ARGUMENT",
                 "auth method \"none\" not found");
         assertFails(PublicMethods.LOGOUT, new MessageWriter(), "INVALID_ARGUMENT", "token is required");

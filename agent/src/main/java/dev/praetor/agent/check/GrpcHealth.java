@@ -1,9 +1,8 @@
 package dev.praetor.agent.check;
 
+import dev.praetor.grpc.health.HealthProto;
 import dev.praetor.grpc.http2.Http2Response;
 import dev.praetor.grpc.proto.BadMessageException;
-import dev.praetor.grpc.proto.MessageReader;
-import java.io.ByteArrayOutputStream;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -16,11 +15,6 @@ final class GrpcHealth {
     /** The length of the message prefix: a compression flag and a four-byte length. */
     private static final int PREFIX = 5;
 
-    private static final int SERVICE_FIELD = 1 << 3 | 2;
-    private static final int STATUS_FIELD = 1;
-    private static final int SERVING = 1;
-
-    private static final List<String> STATUSES = List.of("UNKNOWN", "SERVING", "NOT_SERVING", "SERVICE_UNKNOWN");
     private static final List<String> CODES = List.of(
             "OK",
             "Canceled",
@@ -44,24 +38,7 @@ final class GrpcHealth {
 
     /** Encodes a health request for a service, or for the whole server if the name is empty. */
     static byte[] request(String service) {
-        byte[] name = service.getBytes(StandardCharsets.UTF_8);
-        ByteArrayOutputStream message = new ByteArrayOutputStream();
-        if (name.length > 0) {
-            message.write(SERVICE_FIELD);
-            int rest = name.length;
-            for (; rest >= 128; rest >>= 7) {
-                message.write(rest & 127 | 128);
-            }
-            message.write(rest);
-            message.writeBytes(name);
-        }
-        ByteArrayOutputStream framed = new ByteArrayOutputStream();
-        framed.write(0);
-        for (int shift = 24; shift >= 0; shift -= 8) {
-            framed.write(message.size() >> shift);
-        }
-        framed.writeBytes(message.toByteArray());
-        return framed.toByteArray();
+        return HealthProto.REQUEST.frame(new HealthProto.HealthCheckRequest(service));
     }
 
     static String error(String code, String description) {
@@ -120,11 +97,10 @@ final class GrpcHealth {
         } catch (BadMessageException cause) {
             return error("Internal", "grpc: failed to unmarshal the received message: " + cause.getMessage());
         }
-        if (status == SERVING) {
+        if (status == HealthProto.SERVING) {
             return "";
         }
-        String word = status >= 0 && status < STATUSES.size() ? STATUSES.get(status) : Integer.toString(status);
-        return "gRPC " + target + " serving status: " + word;
+        return "gRPC " + target + " serving status: " + HealthProto.SERVING_STATUS.nameOf(status);
     }
 
     /** Reads the status from the only message of a response. The last status field applies; without one the status is 0. */
@@ -135,13 +111,8 @@ final class GrpcHealth {
         if (body[0] != 0) {
             throw new BadMessageException("the message is compressed, which was not requested");
         }
-        MessageReader in = new MessageReader(Arrays.copyOfRange(body, PREFIX, body.length));
-        long status = 0;
-        for (int field = in.next(); field != 0; field = in.next()) {
-            if (field == STATUS_FIELD) {
-                status = in.numberOr(status);
-            }
-        }
-        return (int) status;
+        return HealthProto.RESPONSE
+                .decode(Arrays.copyOfRange(body, PREFIX, body.length))
+                .status();
     }
 }

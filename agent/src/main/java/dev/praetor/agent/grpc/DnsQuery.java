@@ -6,57 +6,43 @@ import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.grpc.proto.MessageReader;
-import dev.praetor.grpc.proto.MessageWriter;
+import dev.praetor.grpc.dns.DnsProto;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /** The gRPC {@code Query} method, which handles a DNS message like the DNS server (wire-grpc.md section 7.5). */
 public record DnsQuery(DnsServer dns) implements Method {
 
-    private static final int TCP = 1;
-    private static final int UDP = 2;
-
     /** The size of a DNS header in bytes. */
-    private static final int HEAD = 12;
+    private static final int HEADER_BYTES = 12;
 
     @Override
     public void call(Request request, Responder responder) {
-        MessageReader in = new MessageReader(request.message());
-        byte[] question = {};
-        long protocol = 0;
-        for (int field = in.next(); field != 0; field = in.next()) {
-            switch (field) {
-                case 1 -> question = in.bytesOr(question);
-                case 2 -> protocol = in.numberOr(protocol);
-                default -> {}
-            }
-        }
-        if (protocol != TCP && protocol != UDP) {
-            String name = protocol == 0 ? "PROTOCOL_UNSET_UNSPECIFIED" : Long.toString(protocol);
+        DnsProto.QueryRequest query = DnsProto.REQUEST.decode(request.message());
+        int protocol = query.protocol();
+        if (protocol != DnsProto.TCP && protocol != DnsProto.UDP) {
+            String name = DnsProto.PROTOCOL.nameOf(protocol);
             responder.end(new Status(Code.INVALID_ARGUMENT, "error protocol type not set: " + name));
             return;
         }
-        if (question.length < HEAD) {
+        if (query.msg().length < HEADER_BYTES) {
             responder.end(new Status(Code.INTERNAL, "failure decoding dns request: dns: overflow unpacking uint16"));
             return;
         }
         InetAddress client = request.origin().address().getAddress();
         dns.answer(
-                question,
-                protocol == TCP,
+                query.msg(),
+                protocol == DnsProto.TCP,
                 client == null ? InetAddress.getLoopbackAddress() : client,
                 request.token(),
-                answer -> finish(answer, responder));
+                response -> finish(response, responder));
     }
 
-    private static void finish(byte @Nullable [] answer, Responder responder) {
-        if (answer == null) {
+    private static void finish(byte @Nullable [] response, Responder responder) {
+        if (response == null) {
             responder.end(new Status(Code.UNAVAILABLE, "no response to this DNS message"));
             return;
         }
-        responder.answer(new MessageWriter()
-                .framed(answer, (out, message) -> out.content(1, message))
-                .toByteArray());
+        responder.answer(DnsProto.RESPONSE.frame(new DnsProto.QueryResponse(response)));
     }
 }

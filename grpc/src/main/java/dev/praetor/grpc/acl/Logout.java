@@ -6,8 +6,6 @@ import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.grpc.proto.MessageReader;
-import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.model.acl.ACLLogoutRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.AclMethods;
@@ -18,38 +16,26 @@ import dev.praetor.protocol.RpcResponse;
 /** {@code Logout}: deletes a token that a login created. Succeeds if the token no longer exists. */
 public record Logout(Router router) implements Method {
 
-    private static final byte[] DONE =
-            new MessageWriter().framed("", (_, _) -> {}).toByteArray();
-
     @Override
     public void call(Request request, Responder responder) {
-        MessageReader in = new MessageReader(request.message());
-        String token = "";
-        String datacenter = "";
-        for (int field = in.next(); field != 0; field = in.next()) {
-            switch (field) {
-                case 1 -> token = in.textOr(token);
-                case 2 -> datacenter = in.textOr(datacenter);
-                default -> {}
-            }
-        }
-        if (token.isEmpty()) {
+        AclProto.LogoutRequest decoded = AclProto.LOGOUT_REQUEST.decode(request.message());
+        if (decoded.token().isEmpty()) {
             responder.end(new Status(Code.INVALID_ARGUMENT, "token is required"));
             return;
         }
-        ACLLogoutRequest wanted = new ACLLogoutRequest(datacenter, new WriteRequest(token));
-        router.call(AclMethods.LOGOUT, wanted, new Caller(request.origin().from()))
+        ACLLogoutRequest logout = new ACLLogoutRequest(decoded.datacenter(), new WriteRequest(decoded.token()));
+        router.call(AclMethods.LOGOUT, logout, new Caller(request.origin().from()))
                 .whenDone(outcome -> finish(outcome, responder));
     }
 
     private static void finish(Outcome<RpcResponse<Boolean>> outcome, Responder responder) {
-        Status refusal = outcome instanceof Outcome.Failure<RpcResponse<Boolean>>(Throwable cause)
+        Status error = outcome instanceof Outcome.Failure<RpcResponse<Boolean>>(Throwable cause)
                 ? AclStatuses.of(cause)
                 : null;
-        if (refusal == null || refusal.text().equals("ACL not found")) {
-            responder.answer(DONE);
+        if (error == null || error.text().equals("ACL not found")) {
+            responder.answer(AclProto.LOGOUT_RESPONSE.frame(new AclProto.LogoutResponse()));
         } else {
-            responder.end(refusal);
+            responder.end(error);
         }
     }
 }

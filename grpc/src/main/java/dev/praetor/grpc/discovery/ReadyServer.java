@@ -1,7 +1,5 @@
 package dev.praetor.grpc.discovery;
 
-import dev.praetor.grpc.proto.MessageWriter;
-
 /**
  * A server that is ready for clients.
  *
@@ -12,7 +10,7 @@ import dev.praetor.grpc.proto.MessageWriter;
  */
 record ReadyServer(String id, String address, String wanAddress, String version) {
 
-    void write(MessageWriter out, boolean wan) {
-        out.text(1, id).text(2, wan ? wanAddress : address).text(3, version);
+    DiscoveryProto.Server toMessage(boolean wan) {
+        return new DiscoveryProto.Server(id, wan ? wanAddress : address, version);
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 public final class ReadyServers {
 
     private final ServerNode node;
-    private final Set<Consumer<List<ReadyServer>>> followers = new LinkedHashSet<>();
+    private final Set<Consumer<List<ReadyServer>>> listeners = new LinkedHashSet<>();
     private List<ReadyServer> servers = List.of();
 
     private ReadyServers(ServerNode node) {
@@ -21,10 +21,10 @@ public final class ReadyServers {
 
     /** Starts tracking the servers that the given server knows. */
     public static ReadyServers of(ServerNode node) {
-        ReadyServers made = new ReadyServers(node);
-        node.onServerHealth(made::update);
-        made.update(node.serverHealth());
-        return made;
+        ReadyServers tracker = new ReadyServers(node);
+        node.onServerHealth(tracker::update);
+        tracker.update(node.serverHealth());
+        return tracker;
     }
 
     private synchronized void update(AutopilotOverview overview) {
@@ -34,7 +34,7 @@ public final class ReadyServers {
                 .toList();
         if (!ready.equals(servers)) {
             servers = ready;
-            followers.forEach(follower -> follower.accept(ready));
+            listeners.forEach(listener -> listener.accept(ready));
         }
     }
 
@@ -51,14 +51,14 @@ public final class ReadyServers {
     }
 
     /** Adds a listener, which receives the current list (unless it is empty) and every change. */
-    synchronized void add(Consumer<List<ReadyServer>> follower) {
-        followers.add(follower);
+    synchronized void add(Consumer<List<ReadyServer>> listener) {
+        listeners.add(listener);
         if (!servers.isEmpty()) {
-            follower.accept(servers);
+            listener.accept(servers);
         }
     }
 
-    synchronized void remove(Consumer<List<ReadyServer>> follower) {
-        followers.remove(follower);
+    synchronized void remove(Consumer<List<ReadyServer>> listener) {
+        listeners.remove(listener);
     }
 }

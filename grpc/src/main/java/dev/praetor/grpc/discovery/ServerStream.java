@@ -5,7 +5,6 @@ import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.dispatch.HeldPermissions;
@@ -29,9 +28,9 @@ final class ServerStream implements HeldPermissions.EndListener {
     private final StreamAdmission admission;
     private final String token;
     private final Responder responder;
-    private final Consumer<List<ReadyServer>> follower;
+    private final Consumer<List<ReadyServer>> listener;
     private final List<HeldPermissions> held = new ArrayList<>(1);
-    private boolean following;
+    private boolean listening;
     private boolean closed;
 
     ServerStream(ReadyServers servers, StreamAdmission admission, String token, boolean wan, Responder responder) {
@@ -39,47 +38,46 @@ final class ServerStream implements HeldPermissions.EndListener {
         this.admission = admission;
         this.token = token;
         this.responder = responder;
-        this.follower = list -> responder.send(message(list, wan));
+        this.listener = list -> responder.send(message(list, wan));
     }
 
     private static byte[] message(List<ReadyServer> servers, boolean wan) {
-        return new MessageWriter()
-                .framed(servers, (out, all) -> out.messages(1, all, (each, server) -> server.write(each, wan)))
-                .toByteArray();
+        return DiscoveryProto.RESPONSE.frame(new DiscoveryProto.WatchServersResponse(
+                servers.stream().map(server -> server.toMessage(wan)).toList()));
     }
 
     /** Resolves the token and starts or continues the stream. */
-    void hold() {
+    void authorize() {
         admission
                 .admit("", token, this)
                 .whenDone(outcome -> responder.loop().execute(() -> {
                     switch (outcome) {
                         case Outcome.Failure<HeldPermissions>(Throwable cause) -> responder.end(RpcStatuses.of(cause));
-                        case Outcome.Success<HeldPermissions>(HeldPermissions rights) -> admitted(rights);
+                        case Outcome.Success<HeldPermissions>(HeldPermissions granted) -> admitted(granted);
                     }
                 }));
     }
 
-    private void admitted(HeldPermissions rights) {
-        held.add(rights);
+    private void admitted(HeldPermissions granted) {
+        held.add(granted);
         responder.onClosed(this::close);
         if (closed) {
             release();
             return;
         }
-        if (isAnonymous(rights.permissions())) {
+        if (isAnonymous(granted.permissions())) {
             responder.end(NO_TOKEN);
             return;
         }
-        if (!following) {
-            following = true;
-            servers.add(follower);
+        if (!listening) {
+            listening = true;
+            servers.add(listener);
         }
     }
 
     @SuppressWarnings("ReferenceEquality") // With ACLs disabled, all callers share one instance.
-    private static boolean isAnonymous(Permissions rights) {
-        return rights != Permissions.UNLIMITED && !rights.hasToken();
+    private static boolean isAnonymous(Permissions permissions) {
+        return permissions != Permissions.UNLIMITED && !permissions.hasToken();
     }
 
     private void release() {
@@ -90,19 +88,19 @@ final class ServerStream implements HeldPermissions.EndListener {
     private void close() {
         closed = true;
         release();
-        servers.remove(follower);
+        servers.remove(listener);
     }
 
     @Override
-    public void ended(@Nullable RpcException refusal) {
-        if (refusal != null) {
-            responder.end(RpcStatuses.of(refusal));
+    public void ended(@Nullable RpcException error) {
+        if (error != null) {
+            responder.end(RpcStatuses.of(error));
             return;
         }
         responder.loop().execute(() -> {
             release();
             if (!closed) {
-                hold();
+                authorize();
             }
         });
     }

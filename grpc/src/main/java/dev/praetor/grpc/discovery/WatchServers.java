@@ -3,7 +3,6 @@ package dev.praetor.grpc.discovery;
 import dev.praetor.grpc.Method;
 import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
-import dev.praetor.grpc.proto.MessageReader;
 import dev.praetor.server.route.StreamAdmission;
 
 /**
@@ -16,13 +15,7 @@ public record WatchServers(ReadyServers servers, StreamAdmission admission) impl
 
     @Override
     public void call(Request request, Responder responder) {
-        MessageReader in = new MessageReader(request.message());
-        boolean wan = false;
-        for (int field = in.next(); field != 0; field = in.next()) {
-            if (field == 1) {
-                wan = in.flagOr(wan);
-            }
-        }
-        new ServerStream(servers, admission, request.token(), wan, responder).hold();
+        boolean wan = DiscoveryProto.REQUEST.decode(request.message()).wan();
+        new ServerStream(servers, admission, request.token(), wan, responder).authorize();
     }
 }

@@ -5,8 +5,6 @@ import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.grpc.proto.MessageReader;
-import dev.praetor.grpc.proto.MessageWriter;
 import java.util.Set;
 
 /**
@@ -17,31 +15,20 @@ import java.util.Set;
  */
 public record Health(Set<String> services, boolean watching) implements Method {
 
-    private static final int SERVING = 1;
-    private static final int SERVICE_UNKNOWN = 3;
-
     @Override
     public void call(Request request, Responder responder) {
-        MessageReader in = new MessageReader(request.message());
-        String service = "";
-        for (int field = in.next(); field != 0; field = in.next()) {
-            if (field == 1) {
-                service = in.textOr(service);
-            }
-        }
+        String service = HealthProto.REQUEST.decode(request.message()).service();
         boolean known = service.isEmpty() || services.contains(service);
         if (watching) {
-            responder.send(status(known ? SERVING : SERVICE_UNKNOWN));
+            responder.send(status(known ? HealthProto.SERVING : HealthProto.SERVICE_UNKNOWN));
         } else if (known) {
-            responder.answer(status(SERVING));
+            responder.answer(status(HealthProto.SERVING));
         } else {
             responder.end(new Status(Code.NOT_FOUND, "unknown service"));
         }
     }
 
     private static byte[] status(int status) {
-        return new MessageWriter()
-                .framed(status, (out, value) -> out.number(1, value))
-                .toByteArray();
+        return HealthProto.RESPONSE.frame(new HealthProto.HealthCheckResponse(status));
     }
 }

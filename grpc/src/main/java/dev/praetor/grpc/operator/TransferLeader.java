@@ -5,8 +5,7 @@ import dev.praetor.grpc.Method;
 import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.RpcStatuses;
-import dev.praetor.grpc.proto.MessageReader;
-import dev.praetor.grpc.proto.MessageWriter;
+import dev.praetor.grpc.operator.OperatorProto.TransferLeaderResponse;
 import dev.praetor.model.operator.LeaderTransferRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.Caller;
@@ -19,26 +18,19 @@ public record TransferLeader(Router router) implements Method {
 
     @Override
     public void call(Request request, Responder responder) {
-        MessageReader in = new MessageReader(request.message());
-        String id = "";
-        for (int field = in.next(); field != 0; field = in.next()) {
-            if (field == 1) {
-                id = in.textOr(id);
-            }
-        }
-        LeaderTransferRequest wanted = new LeaderTransferRequest("", id, new WriteRequest(request.token()));
+        String id = OperatorProto.REQUEST.decode(request.message()).id();
+        LeaderTransferRequest transfer = new LeaderTransferRequest("", id, new WriteRequest(request.token()));
         router.call(
                         OperatorMethods.TRANSFER_LEADER,
-                        wanted,
+                        transfer,
                         new Caller(request.origin().from()))
                 .whenDone(outcome -> {
                     switch (outcome) {
                         case Outcome.Failure<RpcResponse<Boolean>>(Throwable cause) ->
                             responder.end(RpcStatuses.of(cause));
-                        case Outcome.Success<RpcResponse<Boolean>>(RpcResponse<Boolean> answer) ->
-                            responder.answer(new MessageWriter()
-                                    .framed(answer.value(), (out, done) -> out.flag(1, done))
-                                    .toByteArray());
+                        case Outcome.Success<RpcResponse<Boolean>>(RpcResponse<Boolean> response) ->
+                            responder.answer(
+                                    OperatorProto.RESPONSE.frame(new TransferLeaderResponse(response.value())));
                     }
                 });
     }

@@ -1,43 +1,44 @@
 package dev.praetor.grpc.proto;
 
+import static dev.praetor.grpc.proto.WireType.END_GROUP;
+import static dev.praetor.grpc.proto.WireType.FIXED32;
+import static dev.praetor.grpc.proto.WireType.FIXED64;
+import static dev.praetor.grpc.proto.WireType.LENGTH;
+import static dev.praetor.grpc.proto.WireType.START_GROUP;
+import static dev.praetor.grpc.proto.WireType.VARINT;
+
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.function.IntConsumer;
 
 /**
- * Reads the fields of a protobuf message in order. Call {@link #next}, then one of the value methods. A field whose
- * value is not read is skipped.
- *
- * <p>Protobuf treats a known field with an unexpected wire type as an unknown field. The methods that take the field's
- * previous value follow that rule; the others throw {@link BadMessageException}. Not thread-safe.
+ * Reads the wire format: the fields of a message in order. Call {@link #next}, then one of the value methods, which
+ * throw {@link BadMessageException} for another wire type. A field whose value is not read is skipped. Most code should
+ * use a {@link MessageType} instead. Not thread-safe.
  */
 public final class MessageReader {
 
-    private static final int VARINT = 0;
-    private static final int FIXED64 = 1;
-    private static final int LENGTH = 2;
-    private static final int START_GROUP = 3;
-    private static final int END_GROUP = 4;
-    private static final int FIXED32 = 5;
+    /** Leaves room for a free-form value of 100 levels, each of which takes three messages. */
+    private static final int MAX_MESSAGE_DEPTH = 320;
 
     private static final int MAX_GROUP_DEPTH = 100;
 
     private final byte[] bytes;
     private final int end;
+    private final int messageDepth;
     private int position;
     private int field;
     private int type;
     private boolean pending;
 
     public MessageReader(byte[] message) {
-        this(message, 0, message.length);
+        this(message, 0, message.length, 0);
     }
 
-    private MessageReader(byte[] bytes, int start, int end) {
+    private MessageReader(byte[] bytes, int start, int end, int messageDepth) {
         this.bytes = bytes;
         this.position = start;
         this.end = end;
+        this.messageDepth = messageDepth;
     }
 
     /**
@@ -70,20 +71,18 @@ public final class MessageReader {
     }
 
     /** Returns the number of bytes that have not been read. */
-    public int remaining() {
+    int remaining() {
         return end - position;
     }
 
-    /** Calls {@code each} with every field number. Values that it does not read are skipped. */
-    public void fields(IntConsumer each) {
-        while (next() != 0) {
-            each.accept(field);
-        }
+    /** Returns the wire type of the current field. */
+    int wireType() {
+        return type;
     }
 
     /** Reads a double field. */
     public double decimal() {
-        take(FIXED64);
+        consume(FIXED64);
         int start = position;
         skipBytes(Long.BYTES);
         long bits = 0;
@@ -95,7 +94,7 @@ public final class MessageReader {
 
     /** Reads an integer or enum field. */
     public long number() {
-        take(VARINT);
+        consume(VARINT);
         return varint();
     }
 
@@ -103,40 +102,15 @@ public final class MessageReader {
         return number() != 0;
     }
 
-    /** Returns the field's value, or {@code previous} if the field has another wire type. */
-    public long numberOr(long previous) {
-        return type == VARINT ? number() : previous;
-    }
-
-    /** Returns the field's value, or {@code previous} if the field has another wire type. */
-    public boolean flagOr(boolean previous) {
-        return type == VARINT ? flag() : previous;
-    }
-
-    /** Returns the field's value, or {@code previous} if the field has another wire type. */
-    public String textOr(String previous) {
-        return isDelimited() ? text() : previous;
-    }
-
-    /** Returns the field's value, or {@code previous} if the field has another wire type. */
-    public byte[] bytesOr(byte[] previous) {
-        return isDelimited() ? bytes() : previous;
-    }
-
-    /** Whether the field has the wire type of strings, bytes and messages. */
-    public boolean isDelimited() {
-        return type == LENGTH;
-    }
-
     public String text() {
-        take(LENGTH);
+        consume(LENGTH);
         int length = length();
         position += length;
         return new String(bytes, position - length, length, StandardCharsets.UTF_8);
     }
 
     public byte[] bytes() {
-        take(LENGTH);
+        consume(LENGTH);
         int length = length();
         position += length;
         return Arrays.copyOfRange(bytes, position - length, position);
@@ -144,34 +118,18 @@ public final class MessageReader {
 
     /** Returns a reader for a nested message. */
     public MessageReader message() {
-        take(LENGTH);
+        if (messageDepth == MAX_MESSAGE_DEPTH) {
+            throw new BadMessageException("messages are nested more than " + MAX_MESSAGE_DEPTH + " levels deep");
+        }
+        consume(LENGTH);
         int length = length();
         position += length;
-        return new MessageReader(bytes, position - length, position);
+        return new MessageReader(bytes, position - length, position, messageDepth + 1);
     }
 
-    /** Reads this message as an entry of a {@code map<string, string>} and adds it to the map. */
-    public void entryInto(Map<String, String> map) {
-        String key = "";
-        String value = "";
-        while (next() != 0) {
-            switch (field) {
-                case 1 -> key = textOr(key);
-                case 2 -> value = textOr(value);
-                default -> {}
-            }
-        }
-        map.put(key, value);
-    }
-
-    /** Returns an exception for a message that is well-formed but invalid. */
-    public BadMessageException refused(String reason) {
-        return new BadMessageException(reason);
-    }
-
-    private void take(int wanted) {
-        if (type != wanted) {
-            throw new BadMessageException("unexpected wire type " + type + ", expected " + wanted);
+    private void consume(int expected) {
+        if (type != expected) {
+            throw new BadMessageException("unexpected wire type " + type + ", expected " + expected);
         }
         pending = false;
     }

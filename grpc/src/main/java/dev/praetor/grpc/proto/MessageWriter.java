@@ -1,32 +1,29 @@
 package dev.praetor.grpc.proto;
 
+import static dev.praetor.grpc.proto.WireType.FIXED64;
+import static dev.praetor.grpc.proto.WireType.LENGTH;
+import static dev.praetor.grpc.proto.WireType.VARINT;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Writes proto3 messages. Scalar fields with default values are omitted, and nested messages are written whenever they
- * are present. Not thread-safe.
+ * Writes the wire format, one field at a time. Except in a oneof, scalar fields with default values are omitted. Most
+ * code should use a {@link MessageType} instead. Not thread-safe.
  */
 public final class MessageWriter {
 
-    private static final int VARINT = 0;
-    private static final int FIXED64 = 1;
-    private static final int LENGTH = 2;
-
     /** The size of the gRPC message prefix: a compression flag and a four-byte length. */
-    private static final int FRAME_HEAD = 5;
+    private static final int PREFIX_BYTES = 5;
 
     private byte[] bytes = new byte[512];
     private int size;
 
     /** Adds the gRPC prefix to an encoded message. */
     public static byte[] frame(byte[] message) {
-        return ByteBuffer.allocate(FRAME_HEAD + message.length)
+        return ByteBuffer.allocate(PREFIX_BYTES + message.length)
                 .put((byte) 0)
                 .putInt(message.length)
                 .put(message)
@@ -38,21 +35,16 @@ public final class MessageWriter {
         return Arrays.copyOf(bytes, size);
     }
 
-    /** Returns the number of bytes written. */
-    public int size() {
-        return size;
-    }
-
     /** Writes a top-level message with its gRPC prefix. */
     public <T> MessageWriter framed(T value, BiConsumer<MessageWriter, T> fields) {
         int head = size;
-        ensureCapacity(FRAME_HEAD);
-        size += FRAME_HEAD;
+        ensureCapacity(PREFIX_BYTES);
+        size += PREFIX_BYTES;
         fields.accept(this, value);
-        int length = size - head - FRAME_HEAD;
+        int length = size - head - PREFIX_BYTES;
         bytes[head] = 0;
-        for (int place = FRAME_HEAD - 1; place > 0; place--) {
-            bytes[head + place] = (byte) length;
+        for (int index = PREFIX_BYTES - 1; index > 0; index--) {
+            bytes[head + index] = (byte) length;
             length >>>= Byte.SIZE;
         }
         return this;
@@ -65,15 +57,7 @@ public final class MessageWriter {
 
     /** Writes a bytes field. */
     public MessageWriter content(int field, byte[] value) {
-        return value.length == 0 ? this : bytes(field, value);
-    }
-
-    /** Writes a repeated string field, including empty elements. */
-    public MessageWriter texts(int field, @Nullable List<String> values) {
-        if (values != null) {
-            values.forEach(value -> oneOf(field, value));
-        }
-        return this;
+        return value.length == 0 ? this : oneOf(field, value);
     }
 
     /** Writes an enum or a plain varint field (not zigzag or fixed-width). */
@@ -96,7 +80,7 @@ public final class MessageWriter {
 
     /** Writes a string member of a oneof. */
     public MessageWriter oneOf(int field, String value) {
-        return bytes(field, value.getBytes(StandardCharsets.UTF_8));
+        return oneOf(field, value.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Writes a double member of a oneof. */
@@ -104,68 +88,45 @@ public final class MessageWriter {
         tag(field, FIXED64);
         ensureCapacity(Long.BYTES);
         long bits = Double.doubleToRawLongBits(value);
-        for (int place = 0; place < Long.BYTES; place++) {
+        for (int index = 0; index < Long.BYTES; index++) {
             bytes[size++] = (byte) bits;
             bits >>>= Byte.SIZE;
         }
         return this;
     }
 
-    /** Writes a nested message unless the value is null. */
-    public <T> MessageWriter message(int field, @Nullable T value, BiConsumer<MessageWriter, T> fields) {
-        if (value == null) {
-            return this;
-        }
-        tag(field, LENGTH);
-        int start = size;
+    /** Writes a nested message. */
+    public <T> MessageWriter message(int field, T value, BiConsumer<MessageWriter, T> fields) {
+        int start = beginMessage(field);
         fields.accept(this, value);
+        endMessage(start);
+        return this;
+    }
+
+    /** Starts a nested message and returns the argument for {@link #endMessage}. */
+    int beginMessage(int field) {
+        tag(field, LENGTH);
+        // Most messages are shorter than 128 bytes, so reserve one byte for the length.
+        varint(0);
+        return size;
+    }
+
+    void endMessage(int start) {
         int length = size - start;
-        int lengthSize = sizeOf(length);
-        ensureCapacity(lengthSize);
-        System.arraycopy(bytes, start, bytes, start + lengthSize, length);
-        size = start;
+        int extra = sizeOf(length) - 1;
+        if (extra == 0) {
+            bytes[start - 1] = (byte) length;
+            return;
+        }
+        ensureCapacity(extra);
+        System.arraycopy(bytes, start, bytes, start + extra, length);
+        size = start - 1;
         varint(length);
         size += length;
-        return this;
     }
 
-    /** Writes an empty nested message. */
-    public MessageWriter empty(int field) {
-        tag(field, LENGTH);
-        varint(0);
-        return this;
-    }
-
-    /** Writes a repeated message field. */
-    public <T> MessageWriter messages(int field, @Nullable List<T> values, BiConsumer<MessageWriter, T> fields) {
-        if (values != null) {
-            values.forEach(value -> message(field, value, fields));
-        }
-        return this;
-    }
-
-    /** Writes a {@code map<string, string>} field. */
-    public MessageWriter textMap(int field, @Nullable Map<String, String> values) {
-        return map(field, values, (out, value) -> out.text(2, value));
-    }
-
-    /**
-     * Writes a map field with string keys.
-     *
-     * @param value writes an entry's value as field 2
-     */
-    public <T extends @Nullable Object> MessageWriter map(
-            int field, @Nullable Map<String, T> values, BiConsumer<MessageWriter, T> value) {
-        if (values != null) {
-            values.forEach((key, each) -> message(field, key, (out, name) -> {
-                out.text(1, name);
-                value.accept(out, each);
-            }));
-        }
-        return this;
-    }
-
-    private MessageWriter bytes(int field, byte[] value) {
+    /** Writes a bytes member of a oneof. */
+    MessageWriter oneOf(int field, byte[] value) {
         tag(field, LENGTH);
         varint(value.length);
         ensureCapacity(value.length);

@@ -1,86 +1,85 @@
 package dev.praetor.grpc.reflection;
 
 import dev.praetor.grpc.BidiStreamHandler;
+import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.grpc.proto.MessageReader;
-import dev.praetor.grpc.proto.MessageWriter;
+import dev.praetor.grpc.proto.Service;
+import dev.praetor.grpc.reflection.ReflectionProto.ErrorResponse;
+import dev.praetor.grpc.reflection.ReflectionProto.FileDescriptorResponse;
+import dev.praetor.grpc.reflection.ReflectionProto.ListServiceResponse;
+import dev.praetor.grpc.reflection.ReflectionProto.Request;
+import dev.praetor.grpc.reflection.ReflectionProto.Response;
+import dev.praetor.grpc.reflection.ReflectionProto.ServiceResponse;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * {@code ServerReflectionInfo}: responds to each request with the service list or the requested file.
- *
- * @param services the full names of the port's services
- */
-public record Reflection(List<String> services) implements BidiStreamHandler {
+/** {@code ServerReflectionInfo}: responds to each request with the service list or the requested file. Thread-safe. */
+public final class Reflection implements BidiStreamHandler {
 
-    /** The names of both versions of the service, which use the same messages. */
-    public static final List<String> NAMES =
-            List.of("grpc.reflection.v1.ServerReflection", "grpc.reflection.v1alpha.ServerReflection");
+    private final List<Service> services;
 
-    private static final int HOST = 1;
-    private static final int FILE_BY_NAME = 3;
-    private static final int FILE_BY_SYMBOL = 4;
-    private static final int LIST_SERVICES = 7;
+    /** Created on first use, which evaluates the table of every message. Guarded by {@code this}. */
+    private @Nullable Descriptors descriptors;
 
-    private static final int FILE = 4;
-    private static final int SERVICES = 6;
-    private static final int ERROR = 7;
+    private Reflection(List<Service> services) {
+        this.services = services;
+    }
+
+    /** Adds both versions of the reflection service, which describe themselves and the given services. */
+    public static void addTo(Methods.Builder methods, List<Service> services) {
+        List<Service> versions = List.of(ReflectionProto.V1.service, ReflectionProto.V1_ALPHA.service);
+        Reflection reflection = new Reflection(
+                Stream.concat(services.stream(), versions.stream()).toList());
+        versions.forEach(version -> methods.add(version.fullName() + "/ServerReflectionInfo", reflection));
+    }
 
     @Override
     public Consumer<byte[]> begin(Responder responder) {
-        return request -> responder.send(
-                new MessageWriter().framed(request, this::respond).toByteArray());
+        ReflectionProto proto = ReflectionProto.V1;
+        return message -> responder.send(proto.response.frame(respond(proto.request.decode(message))));
     }
 
-    /** The request's kinds form a oneof: the last one applies, and a request gets exactly one response. */
-    private void respond(MessageWriter out, byte[] request) {
-        MessageReader in = new MessageReader(request);
-        String host = "";
-        int kind = 0;
-        String argument = "";
-        for (int field = in.next(); field != 0; field = in.next()) {
-            if (field == HOST) {
-                host = in.textOr(host);
-            } else if (field >= FILE_BY_NAME && field <= LIST_SERVICES && in.isDelimited()) {
-                kind = field;
-                argument = in.text();
-            }
+    private Response respond(Request request) {
+        if (request.fileByFilename() != null) {
+            return file(request, request.fileByFilename(), descriptors().file(request.fileByFilename()));
         }
-        out.text(HOST, host).content(2, request);
-        respond(out, kind, argument);
-    }
-
-    private void respond(MessageWriter out, int kind, String argument) {
-        switch (kind) {
-            case FILE_BY_NAME -> file(out, argument, file -> file.name().equals(argument));
-            case FILE_BY_SYMBOL -> file(out, argument, file -> file.defines(argument));
-            case LIST_SERVICES ->
-                out.message(
-                        SERVICES,
-                        services,
-                        (list, names) -> list.messages(1, names, (service, name) -> service.text(1, name)));
-            default ->
-                writeError(
-                        out,
-                        Code.UNIMPLEMENTED,
-                        "only list_services, file_by_filename and file_containing_symbol are supported");
+        if (request.fileContainingSymbol() != null) {
+            return file(
+                    request,
+                    request.fileContainingSymbol(),
+                    descriptors().fileContaining(request.fileContainingSymbol()));
         }
-    }
-
-    private static void file(MessageWriter out, String wanted, Predicate<ProtoFile> matches) {
-        for (ProtoFile file : Definitions.ALL) {
-            if (matches.test(file)) {
-                out.message(FILE, file, (respond, found) -> respond.content(1, found.bytes()));
-                return;
-            }
+        if (request.listServices() != null) {
+            List<ServiceResponse> names = services.stream()
+                    .map(Service::fullName)
+                    .sorted()
+                    .map(ServiceResponse::new)
+                    .toList();
+            return new Response(request.host(), request, null, new ListServiceResponse(names), null);
         }
-        writeError(out, Code.NOT_FOUND, "no definition of " + wanted);
+        return error(
+                request,
+                Code.UNIMPLEMENTED,
+                "only list_services, file_by_filename and file_containing_symbol are supported");
     }
 
-    private static void writeError(MessageWriter out, Code code, String text) {
-        out.message(ERROR, text, (error, why) -> error.number(1, code.number()).text(2, why));
+    private synchronized Descriptors descriptors() {
+        if (descriptors == null) {
+            descriptors = new Descriptors(services);
+        }
+        return descriptors;
+    }
+
+    private static Response file(Request request, String name, byte @Nullable [] file) {
+        return file == null
+                ? error(request, Code.NOT_FOUND, "no definition of " + name)
+                : new Response(request.host(), request, new FileDescriptorResponse(List.of(file)), null, null);
+    }
+
+    private static Response error(Request request, Code code, String message) {
+        return new Response(request.host(), request, null, null, new ErrorResponse(code.number(), message));
     }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
  *
  * @param instance the current state, or the last state if the instance was removed
  */
-record Change(CheckServiceNode instance, boolean gone) {
+record Change(CheckServiceNode instance, boolean removed) {
 
     /** The identity of an instance for clients. */
     private record Key(String node, String serviceId) {

@@ -1,66 +1,56 @@
 package dev.praetor.grpc.subscribe;
 
-import dev.praetor.grpc.catalog.InstanceWriter;
-import dev.praetor.grpc.proto.MessageWriter;
+import dev.praetor.grpc.subscribe.SubscribeProto.Event;
+import dev.praetor.grpc.subscribe.SubscribeProto.EventBatch;
+import dev.praetor.grpc.subscribe.SubscribeProto.ServiceHealthUpdate;
 import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.Node;
+import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.wire.Unsigned;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Encodes subscription events as framed messages. */
 final class EventWriter {
 
-    static final int INDEX = 1;
-    static final int END_OF_SNAPSHOT = 2;
-    static final int NEW_SNAPSHOT_TO_FOLLOW = 3;
-    static final int BATCH = 4;
-    static final int HEALTH = 10;
-
     private EventWriter() {}
 
     /** Returns the event that tells a client to discard its state. */
     static byte[] newSnapshotToFollow() {
-        return new MessageWriter()
-                .framed(true, (event, value) -> event.flag(NEW_SNAPSHOT_TO_FOLLOW, value))
-                .toByteArray();
+        return SubscribeProto.EVENT.frame(new Event(0, null, true, null, null));
     }
 
     /** Returns one event per instance, followed by the end-of-snapshot event. */
     static byte[] snapshot(@Unsigned long index, List<CheckServiceNode> instances) {
-        MessageWriter out = new MessageWriter();
+        List<Event> events = new ArrayList<>(instances.size() + 1);
         for (CheckServiceNode instance : instances) {
-            out.framed(new Change(instance, false), (event, change) -> change(event, index, change));
+            events.add(event(index, new Change(instance, false)));
         }
-        return out.framed(index, (event, at) -> event.number(INDEX, at).flag(END_OF_SNAPSHOT, true))
-                .toByteArray();
+        events.add(new Event(index, true, null, null, null));
+        return SubscribeProto.EVENT.frameAll(events);
     }
 
     /** Returns the changes at an index as one event, which is a batch if there are several. */
     static byte[] changes(@Unsigned long index, List<Change> changes) {
-        MessageWriter out = new MessageWriter();
-        if (changes.size() == 1) {
-            return out.framed(changes.getFirst(), (event, change) -> change(event, index, change))
-                    .toByteArray();
+        List<Event> events = new ArrayList<>(changes.size());
+        for (Change change : changes) {
+            events.add(event(index, change));
         }
-        return out.framed(
-                        changes,
-                        (event, all) -> event.number(INDEX, index)
-                                .message(
-                                        BATCH,
-                                        all,
-                                        (batch, each) -> batch.messages(
-                                                1, each, (inner, change) -> change(inner, index, change))))
-                .toByteArray();
+        return SubscribeProto.EVENT.frame(
+                events.size() == 1 ? events.getFirst() : new Event(index, null, null, new EventBatch(events), null));
     }
 
-    private static void change(MessageWriter event, @Unsigned long index, Change change) {
-        event.number(INDEX, index)
-                .message(
-                        HEALTH,
-                        change,
-                        (health, each) -> health.flag(1, each.gone())
-                                .message(
-                                        2,
-                                        each.instance(),
-                                        each.gone() ? InstanceWriter::goneInstance : InstanceWriter::instance));
+    private static Event event(@Unsigned long index, Change change) {
+        ServiceHealthUpdate update = change.removed()
+                ? new ServiceHealthUpdate(SubscribeProto.DEREGISTER, deregistered(change.instance()), 0)
+                : new ServiceHealthUpdate(SubscribeProto.REGISTER, change.instance(), 0);
+        return new Event(index, null, null, null, update);
+    }
+
+    /** As in Consul, a deregistered instance has no checks, and its node has only a name. */
+    private static CheckServiceNode deregistered(CheckServiceNode instance) {
+        Node node = instance.node();
+        return new CheckServiceNode(
+                node == null ? null : new NodeBuilder().node(node.node()).build(), instance.service(), null);
     }
 }

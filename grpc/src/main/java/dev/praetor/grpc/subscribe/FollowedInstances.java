@@ -1,9 +1,11 @@
 package dev.praetor.grpc.subscribe;
 
-import dev.praetor.grpc.catalog.InstanceReader;
 import dev.praetor.grpc.proto.BadMessageException;
-import dev.praetor.grpc.proto.MessageReader;
-import dev.praetor.grpc.proto.MessageWriter;
+import dev.praetor.grpc.subscribe.SubscribeProto.Event;
+import dev.praetor.grpc.subscribe.SubscribeProto.EventBatch;
+import dev.praetor.grpc.subscribe.SubscribeProto.NamedSubject;
+import dev.praetor.grpc.subscribe.SubscribeProto.RawRequest;
+import dev.praetor.grpc.subscribe.SubscribeProto.ServiceHealthUpdate;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.wire.Unsigned;
 import java.util.Comparator;
@@ -36,15 +38,14 @@ public final class FollowedInstances {
      * field for servers before 1.13.
      */
     public static byte[] request(String service, boolean connect, String token, String datacenter) {
-        return new MessageWriter()
-                .framed(
-                        service,
-                        (out, name) -> out.number(1, connect ? Topics.CONNECT_HEALTH : Topics.HEALTH)
-                                .text(2, name)
-                                .text(3, token)
-                                .text(5, datacenter)
-                                .message(10, name, (subject, key) -> subject.text(1, key)))
-                .toByteArray();
+        return request(service, connect, "", token, datacenter);
+    }
+
+    /** Returns the framed request for the instances that were imported from a peer, or the local ones if it is empty. */
+    public static byte[] request(String service, boolean connect, String peer, String token, String datacenter) {
+        int topic = connect ? Topics.CONNECT_HEALTH : Topics.HEALTH;
+        return SubscribeProto.REQUEST.frame(
+                new RawRequest(topic, service, token, 0, datacenter, peer, null, new NamedSubject(service, peer)));
     }
 
     /**
@@ -54,50 +55,45 @@ public final class FollowedInstances {
      * @throws BadMessageException if the event is malformed
      */
     public boolean apply(byte[] event) {
-        apply(new MessageReader(event), false);
+        Event decoded = SubscribeProto.EVENT.decode(event);
+        apply(decoded);
+        EventBatch batch = decoded.eventBatch();
+        if (batch != null) {
+            for (Event each : batch.events()) {
+                if (each.eventBatch() != null) {
+                    throw new BadMessageException("nested event batch");
+                }
+                apply(each);
+            }
+        }
         return complete;
     }
 
-    private void apply(MessageReader event, boolean withinBatch) {
-        event.fields(field -> {
-            switch (field) {
-                case EventWriter.INDEX -> index = event.number();
-                case EventWriter.END_OF_SNAPSHOT -> complete = event.flag();
-                case EventWriter.NEW_SNAPSHOT_TO_FOLLOW -> {
-                    instances.clear();
-                    encodedSize = 0;
-                    complete = false;
-                }
-                case EventWriter.BATCH -> {
-                    if (withinBatch) {
-                        throw event.refused("nested event batch");
-                    }
-                    MessageReader batch = event.message();
-                    batch.fields(_ -> apply(batch.message(), true));
-                }
-                case EventWriter.HEALTH -> change(event.message());
-                default -> {}
-            }
-        });
+    private void apply(Event event) {
+        if (event.index() != 0) {
+            index = event.index();
+        }
+        if (event.serviceHealth() != null) {
+            apply(event.serviceHealth());
+        } else if (event.endOfSnapshot() != null) {
+            complete = event.endOfSnapshot();
+        } else if (event.newSnapshotToFollow() != null) {
+            instances.clear();
+            encodedSize = 0;
+            complete = false;
+        }
     }
 
-    private void change(MessageReader change) {
-        int size = change.remaining();
-        boolean gone = false;
-        CheckServiceNode instance = null;
-        for (int field = change.next(); field != 0; field = change.next()) {
-            switch (field) {
-                case 1 -> gone = change.flag();
-                case 2 -> instance = InstanceReader.instance(change.message());
-                default -> {}
-            }
-        }
+    private void apply(ServiceHealthUpdate update) {
+        int size = update.encodedSize();
+        boolean removed = update.op() != SubscribeProto.REGISTER;
+        CheckServiceNode instance = update.checkServiceNode();
         if (instance == null || instance.node() == null || instance.service() == null) {
             throw new BadMessageException("service health event without an instance");
         }
         Key key = new Key(instance.node().node(), instance.service().id());
-        Entry previous = gone ? instances.remove(key) : instances.put(key, new Entry(instance, size));
-        encodedSize += (gone ? 0 : size) - (previous == null ? 0 : previous.encodedSize());
+        Entry previous = removed ? instances.remove(key) : instances.put(key, new Entry(instance, size));
+        encodedSize += (removed ? 0 : size) - (previous == null ? 0 : previous.encodedSize());
     }
 
     /** Returns the size in bytes of the events that the current instances came from. */

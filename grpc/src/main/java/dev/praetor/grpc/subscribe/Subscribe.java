@@ -47,33 +47,35 @@ public final class Subscribe implements Method {
 
     @Override
     public void call(Request request, Responder responder) {
-        SubscribeRequest wanted = SubscribeRequest.read(request.message());
-        Status tooLong = wanted.lengthError();
-        Status refusal = tooLong == null ? Topics.refusal(wanted) : tooLong;
-        if (refusal != null) {
-            responder.end(refusal);
+        SubscribeRequest subscription = SubscribeRequest.read(request.message());
+        Status tooLong = subscription.lengthError();
+        Status error = tooLong == null ? Topics.validate(subscription) : tooLong;
+        if (error != null) {
+            responder.end(error);
             return;
         }
-        Subscriber subscriber = new Subscriber(responder, wanted.index() != 0);
-        admission.admit(wanted.datacenter(), wanted.token(), subscriber).whenDone(outcome -> {
-            switch (outcome) {
-                case Outcome.Failure<HeldPermissions>(Throwable cause) -> responder.end(RpcStatuses.of(cause));
-                case Outcome.Success<HeldPermissions>(HeldPermissions held) -> {
-                    log(wanted, "new subscription");
-                    Feed feed = join(Subject.of(wanted, held.permissions()), subscriber);
-                    responder.onClosed(() -> {
-                        held.close();
-                        feed.remove(subscriber);
-                        log(wanted, "subscription closed");
-                    });
-                }
-            }
-        });
+        Subscriber subscriber = new Subscriber(responder, subscription.index() != 0);
+        admission
+                .admit(subscription.datacenter(), subscription.token(), subscriber)
+                .whenDone(outcome -> {
+                    switch (outcome) {
+                        case Outcome.Failure<HeldPermissions>(Throwable cause) -> responder.end(RpcStatuses.of(cause));
+                        case Outcome.Success<HeldPermissions>(HeldPermissions held) -> {
+                            log(subscription, "new subscription");
+                            Feed feed = join(Subject.of(subscription, held.permissions()), subscriber);
+                            responder.onClosed(() -> {
+                                held.close();
+                                feed.remove(subscriber);
+                                log(subscription, "subscription closed");
+                            });
+                        }
+                    }
+                });
     }
 
     private static void log(SubscribeRequest request, String event) {
         LOG.atTrace()
-                .addKeyValue("topic", Topics.name(request.topic()))
+                .addKeyValue("topic", SubscribeProto.TOPIC.nameOf(request.topic()))
                 .addKeyValue("key", request.key())
                 .addKeyValue("request_index", Long.toUnsignedString(request.index()))
                 .log(event);
@@ -82,7 +84,7 @@ public final class Subscribe implements Method {
     private Feed join(Subject subject, Subscriber subscriber) {
         while (true) {
             Feed feed = feeds.computeIfAbsent(
-                    subject, wanted -> new Feed(watches, wanted, ended -> feeds.remove(ended.subject(), ended)));
+                    subject, key -> new Feed(watches, key, ended -> feeds.remove(ended.subject(), ended)));
             if (feed.add(subscriber)) {
                 return feed;
             }

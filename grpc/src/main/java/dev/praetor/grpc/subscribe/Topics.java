@@ -2,7 +2,6 @@ package dev.praetor.grpc.subscribe;
 
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The subscription topics and their numbers. Client agents subscribe only to service instances. */
@@ -16,53 +15,27 @@ final class Topics {
 
     private static final int SERVICE_LIST = 7;
 
-    private static final List<String> NAMES = List.of(
-            "Unknown",
-            "ServiceHealth",
-            "ServiceHealthConnect",
-            "MeshConfig",
-            "ServiceResolver",
-            "IngressGateway",
-            "ServiceIntentions",
-            "ServiceList",
-            "ServiceDefaults",
-            "APIGateway",
-            "TCPRoute",
-            "HTTPRoute",
-            "InlineCertificate",
-            "BoundAPIGateway",
-            "IPRateLimit",
-            "SamenessGroup",
-            "JWTProvider",
-            "ExportedServices",
-            "FileSystemCertificate");
-
     private Topics() {}
-
-    /** Returns a topic's name, or its number if it is unknown. */
-    static String name(long topic) {
-        return topic >= 0 && topic < NAMES.size() ? NAMES.get((int) topic) : Long.toString(topic);
-    }
 
     /**
      * Returns Consul's error for an unsupported request (wire-grpc.md section 5.2), or {@code null} if it is supported.
      */
-    static @Nullable Status refusal(SubscribeRequest request) {
-        if (request.key().isEmpty() && !request.everything()) {
+    static @Nullable Status validate(SubscribeRequest request) {
+        if (request.key().isEmpty() && !request.wildcard()) {
             return new Status(Code.INVALID_ARGUMENT, "either WildcardSubject or NamedSubject.Key is required");
         }
-        long topic = request.topic();
-        String name = name(topic);
-        if (topic == 0 || topic < 0 || topic >= NAMES.size()) {
+        int topic = request.topic();
+        String name = SubscribeProto.TOPIC.nameOf(topic);
+        if (topic == 0 || !SubscribeProto.TOPIC.isKnown(topic)) {
             return new Status(Code.INVALID_ARGUMENT, "cannot construct subject for topic " + name);
         }
-        if (topic == SERVICE_LIST && !request.everything()) {
+        if (topic == SERVICE_LIST && !request.wildcard()) {
             return new Status(Code.INVALID_ARGUMENT, "topic ServiceList can only be consumed using WildcardSubject");
         }
         if (topic != HEALTH && topic != CONNECT_HEALTH) {
             return new Status(Code.UNIMPLEMENTED, "topic " + name + " is not served");
         }
-        return request.everything()
+        return request.wildcard()
                 ? new Status(Code.UNKNOWN, "topic " + name + " does not support wildcard subscriptions")
                 : null;
     }

@@ -12,18 +12,17 @@ final class MessageReaderTest {
     /** Field 1 with the string "a", then field 2 with the number 7. */
     private static final String KNOWN = "0a0161" + "1007";
 
+    private record Pair(String text, long number) {}
+
+    private static final MessageType<Pair> PAIR = new ProtoFile("test.proto", "test")
+            .message(
+                    "Pair",
+                    Pair.class,
+                    fields -> fields.field(1, "text", Scalar.STRING).field(2, "number", Scalar.INT64));
+
     private static String read(String hex) {
-        MessageReader in = new MessageReader(HexFormat.of().parseHex(hex));
-        String text = "";
-        long number = 0;
-        for (int field = in.next(); field != 0; field = in.next()) {
-            switch (field) {
-                case 1 -> text = in.textOr(text);
-                case 2 -> number = in.numberOr(number);
-                default -> {}
-            }
-        }
-        return text + number;
+        Pair pair = PAIR.decode(HexFormat.of().parseHex(hex));
+        return pair.text() + pair.number();
     }
 
     @ParameterizedTest

@@ -19,9 +19,9 @@ final class MessageWriterTest {
 
     private final SplittableRandom random = new SplittableRandom(SEED);
 
-    /** Builds the same random message with our writer and with the library. */
+    /** Builds the expected random message with our writer and with the library. */
     private UnknownFieldSet fill(MessageWriter out, int depth) {
-        UnknownFieldSet.Builder same = UnknownFieldSet.newBuilder();
+        UnknownFieldSet.Builder expected = UnknownFieldSet.newBuilder();
         for (int count = random.nextInt(6); count > 0; count--) {
             int field = 1 + random.nextInt(random.nextBoolean() ? 20 : 100_000);
             UnknownFieldSet.Field.Builder value = UnknownFieldSet.Field.newBuilder();
@@ -48,33 +48,28 @@ final class MessageWriterTest {
                             (inner, into) -> into.addLengthDelimited(
                                     fill(inner, depth + 1).toByteString()));
             }
-            same.mergeField(field, value.build());
+            expected.mergeField(field, value.build());
         }
-        return same.build();
+        return expected.build();
     }
 
     @Test
     void theLibraryReadsWhatWeWrite() throws IOException {
         for (int round = 0; round < 2000; round++) {
             MessageWriter out = new MessageWriter();
-            UnknownFieldSet same = fill(out, 0);
+            UnknownFieldSet expected = fill(out, 0);
             UnknownFieldSet read = UnknownFieldSet.parseFrom(out.toByteArray());
             // Compare as text, which also orders the fields of nested messages.
-            assertThat(read).as("seed %s, round %s", SEED, round).hasToString(same.toString());
+            assertThat(read).as("seed %s, round %s", SEED, round).hasToString(expected.toString());
         }
     }
 
     @Test
     void omitsDefaultValues() {
         MessageWriter out = new MessageWriter();
-        out.text(1, "")
-                .number(2, 0)
-                .flag(3, false)
-                .texts(4, null)
-                .textMap(5, null)
-                .message(6, null, (_, _) -> {});
+        out.text(1, "").number(2, 0).flag(3, false).content(4, new byte[0]);
         assertThat(out.toByteArray()).isEmpty();
-        assertThat(out.empty(1).toByteArray()).containsExactly(10, 0);
+        assertThat(out.message(1, "", (_, _) -> {}).toByteArray()).containsExactly(10, 0);
     }
 
     @Test
@@ -82,7 +77,7 @@ final class MessageWriterTest {
         byte[] bytes = new byte[200];
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);
         out.writeFixed32(1, 7);
-        out.writeString(2, "passed over");
+        out.writeString(2, "skipped");
         out.writeString(3, "ä");
         out.writeUInt64(4, -1);
         out.writeBool(5, true);
@@ -127,7 +122,7 @@ final class MessageWriterTest {
                 // Skip every value.
             }
             return true;
-        } catch (BadMessageException refused) {
+        } catch (BadMessageException rejected) {
             return false;
         }
     }
@@ -135,7 +130,7 @@ final class MessageWriterTest {
     private static boolean isReadable(byte[] bytes) {
         try {
             return UnknownFieldSet.parseFrom(bytes) != null;
-        } catch (IOException refused) {
+        } catch (IOException rejected) {
             return false;
         }
     }

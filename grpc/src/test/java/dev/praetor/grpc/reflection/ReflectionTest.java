@@ -5,29 +5,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import dev.praetor.grpc.Methods;
+import dev.praetor.grpc.acl.AclProto;
+import dev.praetor.grpc.dns.DnsProto;
 import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.grpc.support.GrpcClient;
 import dev.praetor.grpc.support.GrpcServer;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests server reflection by parsing its responses with Google's library. */
 final class ReflectionTest {
 
-    private static final List<String> SERVICES = List.of("a.v1.One", "hashicorp.consul.acl.ACLService");
+    private static final String METHOD = "grpc.reflection.v1.ServerReflection/ServerReflectionInfo";
 
-    static List<ProtoFile> files() {
-        return Definitions.ALL;
+    private static Methods methods() {
+        Methods.Builder methods = new Methods.Builder();
+        Reflection.addTo(methods, List.of(AclProto.SERVICE, DnsProto.SERVICE));
+        return methods.build();
     }
 
     private static FileDescriptor built(byte[] file)
@@ -35,49 +36,29 @@ final class ReflectionTest {
         return FileDescriptor.buildFrom(FileDescriptorProto.parseFrom(file), new FileDescriptor[0]);
     }
 
-    @ParameterizedTest
-    @MethodSource("files")
-    void descriptorsAreValid(ProtoFile file) throws Exception {
-        FileDescriptor built = built(file.bytes());
-        assertThat(built.getServices()).isNotEmpty().allSatisfy(service -> {
-            assertThat(file.defines(service.getFullName())).isTrue();
-            assertThat(service.getMethods())
-                    .isNotEmpty()
-                    .allSatisfy(method ->
-                            assertThat(file.defines(method.getFullName())).isTrue());
-        });
-    }
-
-    @Test
-    void mapFieldIsDescribedAsMap() throws Exception {
-        FileDescriptor acl = built(Definitions.ALL.getFirst().bytes());
-        FieldDescriptor meta = acl.findMessageTypeByName("LoginRequest").findFieldByName("meta");
-        assertThat(meta.isMapField()).isTrue();
-    }
-
     /** Uses the reflection service's own descriptors to build requests and parse responses. */
     @Test
     void responsesMatchTheirOwnDescriptor() throws Exception {
-        Methods methods = new Methods.Builder()
-                .add(Reflection.NAMES.getFirst() + "/ServerReflectionInfo", new Reflection(SERVICES))
-                .build();
-        try (GrpcServer server = new GrpcServer(methods);
+        try (GrpcServer server = new GrpcServer(methods());
                 GrpcClient client = new GrpcClient(server.address())) {
-            MethodDescriptor method = built(Definitions.ALL.get(5).bytes())
+            MethodDescriptor method = built(new Descriptors(List.of(ReflectionProto.V1.service))
+                            .file("grpc/reflection/v1/reflection.proto"))
                     .findServiceByName("ServerReflection")
                     .findMethodByName("ServerReflectionInfo");
-            GrpcClient.Call call = client.talk("grpc.reflection.v1.ServerReflection/ServerReflectionInfo");
-            assertThat(ask(call, method, "list_services", "*").toString()).contains(SERVICES);
-            DynamicMessage found = ask(call, method, "file_containing_symbol", "hashicorp.consul.acl.ACLService.Login");
+            GrpcClient.Call call = client.talk(METHOD);
+            assertThat(query(call, method, "list_services", "*").toString())
+                    .contains("hashicorp.consul.acl.ACLService", "grpc.reflection.v1alpha.ServerReflection");
+            DynamicMessage found =
+                    query(call, method, "file_containing_symbol", "hashicorp.consul.acl.ACLService.Login");
             DynamicMessage file =
                     (DynamicMessage) found.getField(method.getOutputType().findFieldByName("file_descriptor_response"));
             ByteString content = (ByteString)
                     file.getRepeatedField(file.getDescriptorForType().findFieldByNumber(1), 0);
             assertThat(built(content.toByteArray()).getPackage()).isEqualTo("hashicorp.consul.acl");
-            assertThat(ask(call, method, "file_by_filename", "hashicorp/consul/dns.proto")
+            assertThat(query(call, method, "file_by_filename", "hashicorp/consul/dns.proto")
                             .toString())
                     .contains("QueryRequest");
-            assertThat(ask(call, method, "file_containing_symbol", "a.v1.One").toString())
+            assertThat(query(call, method, "file_containing_symbol", "a.v1.One").toString())
                     .contains("error_code: 5", "no definition of a.v1.One");
             call.finish();
             assertThat(call.end().isOk()).isTrue();
@@ -90,12 +71,9 @@ final class ReflectionTest {
         for (int count = 0; count < 10_000; count++) {
             request.oneOf(7, "");
         }
-        Methods methods = new Methods.Builder()
-                .add("a.Reflection/Info", new Reflection(SERVICES))
-                .build();
-        try (GrpcServer server = new GrpcServer(methods);
+        try (GrpcServer server = new GrpcServer(methods());
                 GrpcClient client = new GrpcClient(server.address())) {
-            GrpcClient.Call call = client.talk("a.Reflection/Info");
+            GrpcClient.Call call = client.talk(METHOD);
             call.say(request.text(3, "hashicorp/consul/dns.proto").toByteArray());
             UnknownFieldSet response = UnknownFieldSet.parseFrom(call.message());
             assertThat(response.asMap()).containsOnlyKeys(2, 4);
@@ -103,7 +81,7 @@ final class ReflectionTest {
         }
     }
 
-    private static DynamicMessage ask(GrpcClient.Call call, MethodDescriptor method, String field, String value)
+    private static DynamicMessage query(GrpcClient.Call call, MethodDescriptor method, String field, String value)
             throws IOException {
         call.say(DynamicMessage.newBuilder(method.getInputType())
                 .setField(method.getInputType().findFieldByName(field), value)

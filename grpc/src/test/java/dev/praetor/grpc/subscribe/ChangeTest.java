@@ -51,7 +51,7 @@ final class ChangeTest {
             before.forEach(each -> known.put(each.service().id(), each));
             for (Change change : Change.between(before, after)) {
                 String id = change.instance().service().id();
-                if (change.gone()) {
+                if (change.removed()) {
                     assertThat(known.remove(id)).isNotNull();
                 } else {
                     known.put(id, change.instance());

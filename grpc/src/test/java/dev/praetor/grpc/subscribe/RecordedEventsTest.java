@@ -111,7 +111,7 @@ final class RecordedEventsTest {
         assertThat(messages).isNotEmpty();
         for (int place = 0; place < messages.size(); place += 2) {
             Status refusal =
-                    Topics.refusal(SubscribeRequest.read(messages.get(place).bytes()));
+                    Topics.validate(SubscribeRequest.read(messages.get(place).bytes()));
             Map<?, ?> trailers = messages.get(place + 1).body();
             assertThat(refusal).isNotNull();
             assertThat(refusal.text()).isEqualTo(trailers.get("grpc-message"));

@@ -1,0 +1,192 @@
+package dev.praetor.grpc.proto;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes and decodes a record as its {@link FieldTable} declares. It reaches the components through method handles,
+ * because a lambda for each accessor would load a class for each field. Immutable.
+ */
+final class RecordCodec {
+
+    private static final MethodType GETTER = MethodType.methodType(Object.class, Object.class);
+
+    /**
+     * A field bound to its component.
+     *
+     * @param component the position in the record, or -1 for a field without a component
+     */
+    private record Binding(
+            Field field,
+            int component,
+            @Nullable MethodHandle getter,
+            @Nullable Object constant) {}
+
+    private final Binding[] bindings;
+    private final int[] numbers;
+    private final Constructor<?> constructor;
+
+    /** The constructor arguments for components without a field. */
+    private final @Nullable Object[] defaults;
+
+    private final int sizeComponent;
+
+    /**
+     * @throws IllegalArgumentException if the table does not match the record
+     */
+    RecordCodec(Class<?> type, FieldTable table) {
+        RecordComponent[] components = type.getRecordComponents();
+        Class<?>[] types = new Class<?>[components.length];
+        defaults = new Object[components.length];
+        for (int index = 0; index < components.length; index++) {
+            types[index] = components[index].getType();
+            defaults[index] = zeroOf(types[index]);
+        }
+        List<FieldTable.Row> rows = table.rows();
+        bindings = new Binding[rows.size()];
+        numbers = new int[rows.size()];
+        try {
+            constructor = type.getDeclaredConstructor(types);
+            constructor.setAccessible(true);
+            for (int index = 0; index < bindings.length; index++) {
+                bindings[index] = bind(type, components, rows.get(index));
+                numbers[index] = rows.get(index).field().number();
+                if (numbers[index] <= (index == 0 ? 0 : numbers[index - 1])) {
+                    throw new IllegalArgumentException("field " + numbers[index] + " of " + type + " is out of order");
+                }
+            }
+        } catch (ReflectiveOperationException cause) {
+            throw new IllegalArgumentException("cannot access " + type, cause);
+        }
+        String size = table.sizeComponent();
+        sizeComponent = size == null ? -1 : indexOf(type, components, size, int.class);
+    }
+
+    private static @Nullable Object zeroOf(Class<?> type) {
+        if (type.isPrimitive()) {
+            return Array.get(Array.newInstance(type, 1), 0);
+        }
+        return type == String.class ? "" : null;
+    }
+
+    private static Binding bind(Class<?> type, RecordComponent[] components, FieldTable.Row row)
+            throws ReflectiveOperationException {
+        Field field = row.field();
+        if (row.component() == null) {
+            return new Binding(field, -1, null, row.constant());
+        }
+        Class<?> held = field.nullable()
+                ? MethodType.methodType(field.javaType()).wrap().returnType()
+                : field.javaType();
+        int index = indexOf(type, components, row.component(), held);
+        MethodHandle getter = MethodHandles.privateLookupIn(type, MethodHandles.lookup())
+                .findGetter(type, components[index].getName(), held);
+        return new Binding(field, index, getter.asType(GETTER), null);
+    }
+
+    private static int indexOf(Class<?> type, RecordComponent[] components, String name, Class<?> held) {
+        for (int index = 0; index < components.length; index++) {
+            if (components[index].getName().equalsIgnoreCase(name) && components[index].getType() == held) {
+                return index;
+            }
+        }
+        throw new IllegalArgumentException(type + " has no component " + name + " of type " + held.getSimpleName());
+    }
+
+    List<Field> fields() {
+        return Arrays.stream(bindings).map(Binding::field).toList();
+    }
+
+    void write(MessageWriter out, Object record) {
+        for (Binding binding : bindings) {
+            MethodHandle getter = binding.getter();
+            Object value = getter == null ? binding.constant() : get(getter, record);
+            if (value != null) {
+                binding.field().write(out, value);
+            }
+        }
+    }
+
+    private static @Nullable Object get(MethodHandle getter, Object record) {
+        try {
+            return (Object) getter.invokeExact(record);
+        } catch (RuntimeException | Error unchecked) {
+            throw unchecked;
+        } catch (Throwable impossible) {
+            throw new IllegalStateException("a field access threw a checked exception", impossible);
+        }
+    }
+
+    /** The fields of a message that is being decoded. Further occurrences of the message are merged into it. */
+    static final class Partial {
+
+        /** The results of {@link Field#read}, by position in the table. */
+        private final @Nullable Object[] values;
+
+        private int size;
+
+        private Partial(int fields) {
+            values = new Object[fields];
+        }
+    }
+
+    Partial newPartial() {
+        return new Partial(bindings.length);
+    }
+
+    /** Reads a message. As protobuf specifies, unknown fields and fields of another wire type are skipped. */
+    void read(MessageReader in, Partial partial) {
+        partial.size += in.remaining();
+        for (int number = in.next(); number != 0; number = in.next()) {
+            int index = Arrays.binarySearch(numbers, number);
+            if (index < 0 || bindings[index].component() < 0) {
+                continue;
+            }
+            Field field = bindings[index].field();
+            if (in.wireType() == field.wireType()) {
+                Object value = field.read(in, partial.values[index]);
+                if (!field.oneof().isEmpty()) {
+                    clearOneof(field.oneof(), partial);
+                }
+                partial.values[index] = value;
+            }
+        }
+    }
+
+    private void clearOneof(String oneof, Partial partial) {
+        for (int index = 0; index < bindings.length; index++) {
+            if (bindings[index].field().oneof().equals(oneof)) {
+                partial.values[index] = null;
+            }
+        }
+    }
+
+    /** Creates the record. */
+    Object finish(Partial partial) {
+        @Nullable Object[] arguments = defaults.clone();
+        for (int index = 0; index < bindings.length; index++) {
+            Binding binding = bindings[index];
+            if (binding.component() >= 0) {
+                arguments[binding.component()] = binding.field().finish(partial.values[index]);
+            }
+        }
+        if (sizeComponent >= 0) {
+            arguments[sizeComponent] = partial.size;
+        }
+        try {
+            return constructor.newInstance(arguments);
+        } catch (ReflectiveOperationException cause) {
+            if (cause.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw new IllegalStateException("cannot create " + constructor.getDeclaringClass(), cause);
+        }
+    }
+}
