@@ -75,26 +75,26 @@ final class PublicMethodsTest {
 
     @Test
     void reflectionDescribesEveryServedMethod() {
-        GrpcClient.Call call = client.talk("grpc.reflection.v1.ServerReflection/ServerReflectionInfo");
+        GrpcClient.Call call = client.openStream("grpc.reflection.v1.ServerReflection/ServerReflectionInfo");
         assertThat(methods.names()).hasSize(9).allSatisfy(name -> {
-            call.say(new MessageWriter().text(4, name.replace('/', '.')).toByteArray());
+            call.send(new MessageWriter().text(4, name.replace('/', '.')).toByteArray());
             // Field 4 of the response is the file, and field 7 would be an error.
             assertThat(UnknownFieldSet.parseFrom(call.message()).asMap()).containsOnlyKeys(2, 4);
         });
     }
 
     private ACLToken newToken() {
-        AtomicReference<ACLToken> made = new AtomicReference<>();
-        ACLToken wanted = new ACLTokenBuilder().description("any").build();
+        AtomicReference<ACLToken> created = new AtomicReference<>();
+        ACLToken expected = new ACLTokenBuilder().description("any").build();
         node.router()
-                .call(AclMethods.TOKEN_SET, new ACLTokenSetRequest(wanted, true, "", AS_ROOT), Caller.SELF)
-                .map(answer -> {
-                    made.set(answer.value());
-                    return answer;
+                .call(AclMethods.TOKEN_SET, new ACLTokenSetRequest(expected, true, "", AS_ROOT), Caller.SELF)
+                .map(response -> {
+                    created.set(response.value());
+                    return response;
                 })
                 .whenDone(outcome -> {});
-        await().until(() -> made.get() != null);
-        return made.get();
+        await().until(() -> created.get() != null);
+        return created.get();
     }
 
     private static List<String> servers(byte[] message) {
@@ -149,9 +149,9 @@ final class PublicMethodsTest {
                 new MessageWriter().text(1, GuardedNode.ROOT),
                 "PERMISSION_DENIED",
                 "Permission denied: token wasn't created via login");
-        GrpcClient.Call gone = call(PublicMethods.LOGOUT, "", new MessageWriter().text(1, "gone"));
-        assertThat(gone.message()).isEmpty();
-        assertThat(gone.end().isOk()).isTrue();
+        GrpcClient.Call removed = call(PublicMethods.LOGOUT, "", new MessageWriter().text(1, "gone"));
+        assertThat(removed.message()).isEmpty();
+        assertThat(removed.end().isOk()).isTrue();
     }
 
     @Test

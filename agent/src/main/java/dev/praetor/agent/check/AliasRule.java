@@ -11,15 +11,15 @@ final class AliasRule {
     /**
      * Computes the result from a node's checks.
      *
-     * @param ownId the ID of the alias check, which is ignored
+     * @param aliasId the ID of the alias check, which is ignored
      * @param serviceId the aliased service; empty to consider only node checks
      */
-    static CheckResult evaluate(List<HealthCheck> checks, String ownId, String serviceId) {
+    static CheckResult evaluate(List<HealthCheck> checks, String aliasId, String serviceId) {
         HealthCheck warning = null;
         boolean found = false;
         for (HealthCheck check : checks) {
             boolean counts = check.serviceId().isEmpty() || check.serviceId().equals(serviceId);
-            if (!counts || check.checkId().equals(ownId)) {
+            if (!counts || check.checkId().equals(aliasId)) {
                 continue;
             }
             found = true;

@@ -38,24 +38,24 @@ record CheckHttpRequest(
      * @param proxy the forwarding proxy, or {@code null} if the request goes straight to the target
      */
     byte[] encoded(HttpTarget target, @Nullable ProxyAddress proxy) {
-        Map<String, List<String>> own = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        own.put("User-Agent", List.of("Consul Health Check"));
-        own.put("Accept", List.of("text/plain, text/*, */*"));
+        Map<String, List<String>> defaults = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        defaults.put("User-Agent", List.of("Consul Health Check"));
+        defaults.put("Accept", List.of("text/plain, text/*, */*"));
         if (target.userInfo() != null) {
             byte[] credentials = target.userInfo().getBytes(StandardCharsets.UTF_8);
-            own.put("Authorization", List.of("Basic " + Base64.getEncoder().encodeToString(credentials)));
+            defaults.put("Authorization", List.of("Basic " + Base64.getEncoder().encodeToString(credentials)));
         }
         if (referer != null) {
-            own.put("Referer", List.of(referer));
+            defaults.put("Referer", List.of(referer));
         }
         String resource = target.resource();
         if (proxy != null) {
             resource = "http://" + target.authority() + resource;
             if (!proxy.authorization().isEmpty()) {
-                own.put("Proxy-Authorization", List.of(proxy.authorization()));
+                defaults.put("Proxy-Authorization", List.of(proxy.authorization()));
             }
         }
-        headers.keySet().forEach(own::remove);
+        headers.keySet().forEach(defaults::remove);
         byte[] content = body.getBytes(StandardCharsets.UTF_8);
         StringBuilder head = new StringBuilder();
         head.append(clean(method)).append(' ').append(resource).append(" HTTP/1.1\r\n");
@@ -63,7 +63,7 @@ record CheckHttpRequest(
         if (content.length > 0) {
             append(head, "Content-Length", Integer.toString(content.length));
         }
-        own.forEach((name, values) -> append(head, name, values));
+        defaults.forEach((name, values) -> append(head, name, values));
         new TreeMap<>(headers).forEach((name, values) -> append(head, name, values));
         append(head, "Connection", "close");
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

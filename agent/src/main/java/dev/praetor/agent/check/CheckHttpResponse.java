@@ -36,6 +36,6 @@ record CheckHttpResponse(int code, String status, @Nullable String location, Str
             // As in Consul, report the status with the output read so far.
         }
         return new CheckHttpResponse(
-                head.code(), head.status(), head.headers().get("location"), body.text(), Output.printed(body));
+                head.code(), head.status(), head.headers().get("location"), body.text(), Output.formatTail(body));
     }
 }

@@ -76,7 +76,7 @@ public final class HttpCaller {
          * @param body the tail of the body
          * @param output the tail of the body, preceded by a line with the total size if it was truncated
          */
-        record Answered(int code, String status, String body, String output) implements Result {}
+        record Responded(int code, String status, String body, String output) implements Result {}
 
         /** No response was received. The message includes the method, URL and reason. */
         record Failed(String text) implements Result {}
@@ -92,7 +92,7 @@ public final class HttpCaller {
 
     private Result follow(Call call, CheckHttpRequest first, Deadline deadline) {
         CheckHttpRequest request = first;
-        String shownUrl = request.url();
+        String displayUrl = request.url();
         for (int redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
             try {
                 CheckHttpResponse response = send(call, request, deadline);
@@ -101,18 +101,18 @@ public final class HttpCaller {
                         || location == null
                         || location.isEmpty()
                         || !isRedirect(response.code())) {
-                    return new Result.Answered(response.code(), response.status(), response.body(), response.output());
+                    return new Result.Responded(response.code(), response.status(), response.body(), response.output());
                 }
-                shownUrl = location;
+                displayUrl = location;
                 request = request.redirected(response.code(), HttpTarget.resolve(request.url(), location));
             } catch (IOException cause) {
                 String reason = deadline.isExpired()
                         ? "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
                         : reason(cause);
-                return failed(request, shownUrl, reason);
+                return failed(request, displayUrl, reason);
             }
         }
-        return failed(request, shownUrl, "stopped after " + MAX_REDIRECTS + " redirects");
+        return failed(request, displayUrl, "stopped after " + MAX_REDIRECTS + " redirects");
     }
 
     private static boolean isRedirect(int code) {

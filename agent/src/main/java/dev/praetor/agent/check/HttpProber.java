@@ -18,12 +18,12 @@ final class HttpProber implements Prober {
 
     private final HttpCaller caller;
     private final HttpCaller.Call call;
-    private final String shownUrl;
+    private final String displayUrl;
 
     HttpProber(CheckType type, int outputMaximum, Timers timers, Supplier<CheckTls> tls, ProxySettings proxies) {
         Probe probe = type.probe();
         Map<String, List<String>> headers = probe.header() == null ? Map.of() : probe.header();
-        shownUrl = RedactedUrl.of(probe.http());
+        displayUrl = RedactedUrl.of(probe.http());
         caller = new HttpCaller(timers, tls, proxies);
         call = new HttpCaller.Call(
                 probe.method().isEmpty() ? "GET" : probe.method(),
@@ -41,13 +41,13 @@ final class HttpProber implements Prober {
     public CheckResult probe() {
         return switch (caller.call(call)) {
             case HttpCaller.Result.Failed(String text) -> CheckResult.critical(text);
-            case HttpCaller.Result.Answered response -> toCheckResult(response);
+            case HttpCaller.Result.Responded response -> toCheckResult(response);
         };
     }
 
-    private CheckResult toCheckResult(HttpCaller.Result.Answered response) {
+    private CheckResult toCheckResult(HttpCaller.Result.Responded response) {
         String output =
-                "HTTP " + call.method() + " " + shownUrl + ": " + response.status() + " Output: " + response.body();
+                "HTTP " + call.method() + " " + displayUrl + ": " + response.status() + " Output: " + response.body();
         if (response.code() >= 200 && response.code() <= 299) {
             return CheckResult.passing(output);
         }

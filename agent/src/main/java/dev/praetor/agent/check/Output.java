@@ -18,7 +18,7 @@ final class Output {
     }
 
     /** Formats the tail of a command's output, preceded by the total size if it was truncated. */
-    static String printed(Tail tail) {
+    static String formatTail(Tail tail) {
         if (!tail.isTruncated()) {
             return tail.text();
         }

@@ -23,6 +23,6 @@ public final class ProgramOutput implements ProcessStreams.Printed {
 
     /** Returns the captured output, preceded by the total size if it was truncated. */
     public String text() {
-        return Output.printed(tail);
+        return Output.formatTail(tail);
     }
 }

@@ -31,9 +31,9 @@ final class ProxyDialer {
             HostPort host = target.address();
             try {
                 Tunnel.open(proxy, host.host(), host.port(), socket.getInputStream(), socket.getOutputStream());
-            } catch (IOException refused) {
+            } catch (IOException rejected) {
                 socket.close();
-                throw refused;
+                throw rejected;
             }
         }
         return socket;

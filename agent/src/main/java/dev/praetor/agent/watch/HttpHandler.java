@@ -31,7 +31,7 @@ final class HttpHandler {
                         .addKeyValue("watch", RedactedUrl.of(settings.path()))
                         .addKeyValue("error", text)
                         .log("Failed to invoke http watch handler");
-            case HttpCaller.Result.Answered response -> {
+            case HttpCaller.Result.Responded response -> {
                 if (response.code() >= 200 && response.code() <= 299) {
                     log.atTrace()
                             .addKeyValue("watch", RedactedUrl.of(settings.path()))

@@ -89,13 +89,13 @@ class DockerProberTest {
         return "HTTP/1.1 200 OK\r\n\r\n{\"Running\":true,\"ExitCode\":" + code + "}";
     }
 
-    private static String printed(String output) {
+    private static String formatTail(String output) {
         return "HTTP/1.1 200 OK\r\nContent-Type: application/vnd.docker.raw-stream\r\n\r\n" + output;
     }
 
     @Test
     void runsTheCommandInItsContainer() throws IOException {
-        try (ServerSocketChannel engine = unixEngine(CREATED, printed("fine\n"), ended(0))) {
+        try (ServerSocketChannel engine = unixEngine(CREATED, formatTail("fine\n"), ended(0))) {
             assertThat(engine.isOpen()).isTrue();
             assertThat(probe("unix://" + directory.resolve("engine"))).isEqualTo(CheckResult.passing("fine\n"));
         }
@@ -111,7 +111,8 @@ class DockerProberTest {
         try (ServerSocketChannel engine = ServerSocketChannel.open()) {
             engine.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0));
             Thread.ofVirtual()
-                    .start(() -> serve(engine, CREATED, printed("odd"), ended(1), CREATED, printed("bad"), ended(2)));
+                    .start(() ->
+                            serve(engine, CREATED, formatTail("odd"), ended(1), CREATED, formatTail("bad"), ended(2)));
             String host = "tcp://127.0.0.1:" + engine.socket().getLocalPort();
             assertThat(probe(host)).isEqualTo(CheckResult.warning("odd"));
             assertThat(probe(host)).isEqualTo(CheckResult.critical("bad"));
@@ -121,7 +122,7 @@ class DockerProberTest {
     @Test
     void waitsForTheExitCodeWhileTheCommandIsRunning() throws IOException {
         try (ServerSocketChannel engine =
-                unixEngine(CREATED, printed("odd"), running("null"), running("0"), ended(1))) {
+                unixEngine(CREATED, formatTail("odd"), running("null"), running("0"), ended(1))) {
             assertThat(probe("unix://" + engine.getLocalAddress())).isEqualTo(CheckResult.warning("odd"));
         }
     }

@@ -27,8 +27,8 @@ class OutputTest {
 
     @Test
     void keepsTheEndOfCommandOutput() {
-        assertThat(Output.printed(tail(20, "fits"))).isEqualTo("fits");
-        assertThat(Output.printed(tail(4, "abc", "def"))).isEqualTo("Captured 4 of 6 bytes\n...\ncdef");
+        assertThat(Output.formatTail(tail(20, "fits"))).isEqualTo("fits");
+        assertThat(Output.formatTail(tail(4, "abc", "def"))).isEqualTo("Captured 4 of 6 bytes\n...\ncdef");
     }
 
     @Test

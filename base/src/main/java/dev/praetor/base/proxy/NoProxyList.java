@@ -48,11 +48,11 @@ final class NoProxyList {
             return (host, port, address) -> address != null && subnet.contains(address);
         }
         String name = item;
-        String wantedPort = "";
+        String expectedPort = "";
         try {
             GoHostPort pair = GoHostPort.split(item);
             name = pair.host();
-            wantedPort = pair.port();
+            expectedPort = pair.port();
         } catch (GoParseException noPort) {
             // The entry has no port.
         }
@@ -60,24 +60,24 @@ final class NoProxyList {
             return null;
         }
         InetAddress expected = GoAddress.parse(name);
-        return expected == null ? named(name, wantedPort) : addressed(expected, wantedPort);
+        return expected == null ? named(name, expectedPort) : addressed(expected, expectedPort);
     }
 
-    private static Entry addressed(InetAddress expected, String wantedPort) {
-        return (host, port, address) -> expected.equals(address) && fits(wantedPort, port);
+    private static Entry addressed(InetAddress expected, String expectedPort) {
+        return (host, port, address) -> expected.equals(address) && fits(expectedPort, port);
     }
 
-    private static Entry named(String name, String wantedPort) {
+    private static Entry named(String name, String expectedPort) {
         String pattern = ascii(name.startsWith("*.") ? name.substring(1) : name);
         boolean onlyBelow = pattern.startsWith(".");
         String ending = onlyBelow ? pattern : "." + pattern;
         return (host, port, address) -> address == null
                 && (host.endsWith(ending) || (!onlyBelow && host.equals(pattern)))
-                && fits(wantedPort, port);
+                && fits(expectedPort, port);
     }
 
-    private static boolean fits(String wantedPort, int port) {
-        return wantedPort.isEmpty() || wantedPort.equals(Integer.toString(port));
+    private static boolean fits(String expectedPort, int port) {
+        return expectedPort.isEmpty() || expectedPort.equals(Integer.toString(port));
     }
 
     /** Whether a host bypasses the proxy. */

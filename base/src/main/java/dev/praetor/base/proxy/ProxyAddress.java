@@ -33,16 +33,16 @@ public record ProxyAddress(String scheme, String host, int port, String credenti
             return null;
         }
         String scheme = matcher.group(1) == null ? "http" : matcher.group(1).toLowerCase(Locale.ROOT);
-        int usualPort = usualPort(scheme);
-        int port = matcher.group(5) == null ? usualPort : Integer.parseInt(matcher.group(5));
-        if (usualPort == 0 || port > MAX_PORT) {
+        int defaultPort = defaultPort(scheme);
+        int port = matcher.group(5) == null ? defaultPort : Integer.parseInt(matcher.group(5));
+        if (defaultPort == 0 || port > MAX_PORT) {
             return null;
         }
         String host = matcher.group(3) == null ? matcher.group(4) : matcher.group(3);
         return new ProxyAddress(scheme.equals("socks5h") ? "socks5" : scheme, host, port, credentials(matcher));
     }
 
-    private static int usualPort(String scheme) {
+    private static int defaultPort(String scheme) {
         return switch (scheme) {
             case "http" -> 80;
             case "https" -> 443;

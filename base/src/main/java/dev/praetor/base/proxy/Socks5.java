@@ -53,7 +53,7 @@ final class Socks5 {
         byte[] response = response(in, 4);
         int code = response[1] & 0xff;
         if (code != 0) {
-            throw refused(ends, code < REPLY_ERRORS.length ? REPLY_ERRORS[code] : "unknown code: " + code);
+            throw connectError(ends, code < REPLY_ERRORS.length ? REPLY_ERRORS[code] : "unknown code: " + code);
         }
         int addressLength = switch (response[3]) {
             case IPV4 -> 4;
@@ -75,7 +75,7 @@ final class Socks5 {
         if (method == WITH_PASSWORD && named) {
             logIn(proxy, ends, in, out);
         } else if (method != WITHOUT_PASSWORD) {
-            throw refused(ends, "no acceptable authentication methods");
+            throw connectError(ends, "no acceptable authentication methods");
         }
     }
 
@@ -88,7 +88,7 @@ final class Socks5 {
         out.write(request.toByteArray());
         out.flush();
         if (response(in, 2)[1] != 0) {
-            throw refused(ends, "username/password authentication failed");
+            throw connectError(ends, "username/password authentication failed");
         }
     }
 
@@ -109,7 +109,7 @@ final class Socks5 {
         return response;
     }
 
-    private static ProxyException refused(String ends, String reason) {
+    private static ProxyException connectError(String ends, String reason) {
         return new ProxyException("socks connect tcp " + ends + ": " + reason);
     }
 }

@@ -23,13 +23,13 @@ record Subnet(InetAddress address, int bits) {
     }
 
     boolean contains(InetAddress other) {
-        byte[] own = address.getAddress();
+        byte[] network = address.getAddress();
         byte[] requested = other.getAddress();
-        if (own.length != requested.length) {
+        if (network.length != requested.length) {
             return false;
         }
         for (int bit = 0; bit < bits; bit++) {
-            if (((own[bit / 8] ^ requested[bit / 8]) >> 7 - bit % 8 & 1) != 0) {
+            if (((network[bit / 8] ^ requested[bit / 8]) >> 7 - bit % 8 & 1) != 0) {
                 return false;
             }
         }

@@ -175,7 +175,7 @@ public final class ConsulClient {
             try {
                 return AgentResponse.read(connection.in(), sink);
             } catch (IOException e) {
-                throw writeFailure instanceof SSLException refused ? refused : e;
+                throw writeFailure instanceof SSLException rejected ? rejected : e;
             }
         }
     }

@@ -36,8 +36,8 @@ final class Route {
             return address.scheme().equals("unix")
                     ? null
                     : proxies.proxyFor(isSecure(), address.bareHost(), address.port());
-        } catch (ProxyException refused) {
-            throw new ClientException(String.valueOf(refused.getMessage()));
+        } catch (ProxyException rejected) {
+            throw new ClientException(String.valueOf(rejected.getMessage()));
         }
     }
 

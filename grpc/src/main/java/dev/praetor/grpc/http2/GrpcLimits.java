@@ -25,8 +25,8 @@ public record GrpcLimits(
             Runtime.getRuntime().maxMemory() / 4);
 
     /** Returns a copy with different timeouts for established connections. */
-    public GrpcLimits withTimeouts(Duration newPatience, Duration newSilence, Duration newReply) {
-        return new GrpcLimits(newPatience, newSilence, newReply, preface, connectionsPerClient, memory);
+    public GrpcLimits withTimeouts(Duration newStallTimeout, Duration newPingAfter, Duration newPingTimeout) {
+        return new GrpcLimits(newStallTimeout, newPingAfter, newPingTimeout, preface, connectionsPerClient, memory);
     }
 
     /** Returns a copy with a different preface deadline. */

@@ -78,7 +78,7 @@ final class Subscriber implements HeldPermissions.EndListener {
     }
 
     @Override
-    public void ended(@Nullable RpcException refusal) {
-        responder.end(refusal == null ? ACL_CHANGED : RpcStatuses.of(refusal));
+    public void ended(@Nullable RpcException error) {
+        responder.end(error == null ? ACL_CHANGED : RpcStatuses.of(error));
     }
 }

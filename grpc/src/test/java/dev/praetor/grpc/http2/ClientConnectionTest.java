@@ -68,20 +68,20 @@ final class ClientConnectionTest {
                     responder.onClosed(held::decrementAndGet);
                 })
                 .build());
-        CompletableFuture<ClientConnection> made = new CompletableFuture<>();
+        CompletableFuture<ClientConnection> created = new CompletableFuture<>();
         ServerAddress address = new ServerAddress("dc1", "n", server.address(), false);
         new Dialer(loops, TransportSecurity.PLAIN).dial(address, PortProtocol.GRPC, new DialListener() {
             @Override
             public void connected(Channel channel) {
-                made.complete(ClientConnection.over(channel, "n"));
+                created.complete(ClientConnection.over(channel, "n"));
             }
 
             @Override
             public void failed(CallFailedException cause) {
-                made.completeExceptionally(cause);
+                created.completeExceptionally(cause);
             }
         });
-        connection = made.orTimeout(30, TimeUnit.SECONDS).join();
+        connection = created.orTimeout(30, TimeUnit.SECONDS).join();
     }
 
     @AfterEach

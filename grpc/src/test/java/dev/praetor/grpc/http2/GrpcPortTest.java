@@ -128,10 +128,10 @@ final class GrpcPortTest {
                 .isEqualTo("grpc: received message larger than max (200001 vs. 200000)");
         assertThat(client.call("test.Service/Echo", new byte[LARGE_LIMIT]).end().getDescription())
                 .isEqualTo("grpc: received message larger than max (200000 vs. 32768)");
-        GrpcClient.Call stream = client.talk("test.Service/LargeStream");
-        stream.say(new byte[LARGE_LIMIT]);
+        GrpcClient.Call stream = client.openStream("test.Service/LargeStream");
+        stream.send(new byte[LARGE_LIMIT]);
         assertThat(stream.message()).hasSize(LARGE_LIMIT);
-        stream.say(new byte[LARGE_LIMIT + 1]);
+        stream.send(new byte[LARGE_LIMIT + 1]);
         assertThat(stream.end().getCode()).isEqualTo(io.grpc.Status.Code.RESOURCE_EXHAUSTED);
     }
 
@@ -198,10 +198,10 @@ final class GrpcPortTest {
     @Test
     void supportsBidirectionalStreaming() throws IOException {
         GrpcClient client = client(GrpcLimits.DEFAULT.withTimeouts(Duration.ofMillis(100), LONG, LONG));
-        GrpcClient.Call call = client.talk("test.Service/Talk");
+        GrpcClient.Call call = client.openStream("test.Service/Talk");
         for (int size : new int[] {0, 5, 20_000, Methods.DEFAULT_MAX_REQUEST_BYTES, 2}) {
-            call.say(new byte[size]);
-            call.say(HELLO);
+            call.send(new byte[size]);
+            call.send(HELLO);
             assertThat(call.message()).hasSize(size);
             assertThat(call.message()).isEqualTo(HELLO);
         }
@@ -212,7 +212,7 @@ final class GrpcPortTest {
             slow.send(framed(new byte[100_000]));
         }
         await().untilAtomic(closed, org.hamcrest.Matchers.is(1));
-        call.say(HELLO);
+        call.send(HELLO);
         assertThat(call.message()).isEqualTo(HELLO);
         call.finish();
         assertThat(call.end().isOk()).isTrue();
@@ -221,11 +221,11 @@ final class GrpcPortTest {
     @Test
     void rejectsMalformedOrOversizedStreamedMessage() throws IOException {
         GrpcClient client = client(GrpcLimits.DEFAULT);
-        GrpcClient.Call unreadable = client.talk("test.Service/Talk");
-        unreadable.say(new byte[1]);
+        GrpcClient.Call unreadable = client.openStream("test.Service/Talk");
+        unreadable.send(new byte[1]);
         assertThat(unreadable.end().getDescription()).isEqualTo("grpc: error unmarshalling request: too short");
-        GrpcClient.Call large = client.talk("test.Service/Talk");
-        large.say(new byte[Methods.DEFAULT_MAX_REQUEST_BYTES + 1]);
+        GrpcClient.Call large = client.openStream("test.Service/Talk");
+        large.send(new byte[Methods.DEFAULT_MAX_REQUEST_BYTES + 1]);
         assertThat(large.end().getCode()).isEqualTo(io.grpc.Status.Code.RESOURCE_EXHAUSTED);
     }
 

@@ -45,7 +45,7 @@ final class ReflectionTest {
                             .file("grpc/reflection/v1/reflection.proto"))
                     .findServiceByName("ServerReflection")
                     .findMethodByName("ServerReflectionInfo");
-            GrpcClient.Call call = client.talk(METHOD);
+            GrpcClient.Call call = client.openStream(METHOD);
             assertThat(query(call, method, "list_services", "*").toString())
                     .contains("hashicorp.consul.acl.ACLService", "grpc.reflection.v1alpha.ServerReflection");
             DynamicMessage found =
@@ -66,15 +66,15 @@ final class ReflectionTest {
     }
 
     @Test
-    void onlyTheLastOfManyRequestFieldsIsAnswered() throws Exception {
+    void respondsOnlyToTheLastOfManyRequestFields() throws Exception {
         MessageWriter request = new MessageWriter();
         for (int count = 0; count < 10_000; count++) {
             request.oneOf(7, "");
         }
         try (GrpcServer server = new GrpcServer(methods());
                 GrpcClient client = new GrpcClient(server.address())) {
-            GrpcClient.Call call = client.talk(METHOD);
-            call.say(request.text(3, "hashicorp/consul/dns.proto").toByteArray());
+            GrpcClient.Call call = client.openStream(METHOD);
+            call.send(request.text(3, "hashicorp/consul/dns.proto").toByteArray());
             UnknownFieldSet response = UnknownFieldSet.parseFrom(call.message());
             assertThat(response.asMap()).containsOnlyKeys(2, 4);
             assertThat(response.getField(4).getLengthDelimitedList()).hasSize(1);
@@ -83,7 +83,7 @@ final class ReflectionTest {
 
     private static DynamicMessage query(GrpcClient.Call call, MethodDescriptor method, String field, String value)
             throws IOException {
-        call.say(DynamicMessage.newBuilder(method.getInputType())
+        call.send(DynamicMessage.newBuilder(method.getInputType())
                 .setField(method.getInputType().findFieldByName(field), value)
                 .build()
                 .toByteArray());

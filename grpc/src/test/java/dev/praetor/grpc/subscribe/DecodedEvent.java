@@ -38,19 +38,19 @@ record DecodedEvent(long index, List<String> what) {
     }
 
     private static String change(MessageReader health) {
-        boolean gone = false;
+        boolean removed = false;
         String instance = "";
         for (int field = health.next(); field != 0; field = health.next()) {
             if (field == 1) {
-                gone = health.flag();
+                removed = health.flag();
             } else {
-                instance = instance(health.message(), gone);
+                instance = instance(health.message(), removed);
             }
         }
-        return (gone ? "-" : "+") + instance;
+        return (removed ? "-" : "+") + instance;
     }
 
-    private static String instance(MessageReader instance, boolean gone) {
+    private static String instance(MessageReader instance, boolean removed) {
         String node = "";
         String id = "";
         long port = 0;
@@ -69,6 +69,6 @@ record DecodedEvent(long index, List<String> what) {
                 }
             }
         }
-        return node + "/" + id + (gone ? "" : ":" + port);
+        return node + "/" + id + (removed ? "" : ":" + port);
     }
 }

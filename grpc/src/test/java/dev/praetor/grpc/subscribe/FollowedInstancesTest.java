@@ -104,11 +104,12 @@ final class FollowedInstancesTest {
                 .isFalse();
         assertThat(known.apply(first(EventWriter.snapshot(7, List.of())))).isTrue();
         assertThat(known.instances()).hasSize(1);
-        Change gone = new Change(instance, true);
-        assertThat(known.apply(first(EventWriter.changes(9, List.of(gone, new Change(instance, false))))))
+        Change removed = new Change(instance, true);
+        assertThat(known.apply(first(EventWriter.changes(9, List.of(removed, new Change(instance, false))))))
                 .isTrue();
         assertThat(known.instances()).hasSize(1);
-        assertThat(known.apply(first(EventWriter.changes(11, List.of(gone))))).isTrue();
+        assertThat(known.apply(first(EventWriter.changes(11, List.of(removed)))))
+                .isTrue();
         assertThat(known.instances()).isEmpty();
         assertThat(known.index()).isEqualTo(11);
         known.apply(first(EventWriter.changes(12, List.of(new Change(instance, false)))));
@@ -120,7 +121,7 @@ final class FollowedInstancesTest {
     void corruptEventsParseOrThrowBadMessage() {
         SplittableRandom random = new SplittableRandom(SEED);
         byte[] whole = first(EventWriter.snapshot(7, List.of(everything())));
-        int refused = 0;
+        int rejected = 0;
         for (int round = 0; round < 20_000; round++) {
             byte[] damaged =
                     random.nextInt(4) == 0 ? Arrays.copyOf(whole, random.nextInt(whole.length)) : whole.clone();
@@ -129,12 +130,12 @@ final class FollowedInstancesTest {
             }
             try {
                 new FollowedInstances().apply(damaged);
-            } catch (BadMessageException meant) {
-                refused++;
-            } catch (RuntimeException fault) {
-                throw new AssertionError("seed " + SEED + ", round " + round, fault);
+            } catch (BadMessageException expected) {
+                rejected++;
+            } catch (RuntimeException error) {
+                throw new AssertionError("seed " + SEED + ", round " + round, error);
             }
         }
-        assertThat(refused).isPositive();
+        assertThat(rejected).isPositive();
     }
 }

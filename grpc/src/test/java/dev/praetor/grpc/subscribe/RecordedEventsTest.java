@@ -110,12 +110,12 @@ final class RecordedEventsTest {
         List<Recording.Message> messages = Recording.read(name).messages();
         assertThat(messages).isNotEmpty();
         for (int place = 0; place < messages.size(); place += 2) {
-            Status refusal =
+            Status error =
                     Topics.validate(SubscribeRequest.read(messages.get(place).bytes()));
             Map<?, ?> trailers = messages.get(place + 1).body();
-            assertThat(refusal).isNotNull();
-            assertThat(refusal.text()).isEqualTo(trailers.get("grpc-message"));
-            assertThat(refusal.code().number()).hasToString((String) trailers.get("grpc-status"));
+            assertThat(error).isNotNull();
+            assertThat(error.text()).isEqualTo(trailers.get("grpc-message"));
+            assertThat(error.code().number()).hasToString((String) trailers.get("grpc-status"));
         }
     }
 

@@ -90,8 +90,8 @@ final class SubscribeTest {
     }
 
     private <Q, R> R call(Method<Q, R> method, Q request) {
-        RpcResponse<R> answer = value(node.router().call(method, request, Caller.SELF));
-        return answer.value();
+        RpcResponse<R> response = value(node.router().call(method, request, Caller.SELF));
+        return response.value();
     }
 
     private static <T> T json(Codec<T> codec, String text) {

@@ -41,9 +41,9 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     private static NioSocketChannel connection() {
-        NioSocketChannel made = new NioSocketChannel();
-        made.pipeline().addLast(new TypeByte());
-        return made;
+        NioSocketChannel created = new NioSocketChannel();
+        created.pipeline().addLast(new TypeByte());
+        return created;
     }
 
     /** Writes the type byte before the client's first write. */
@@ -101,7 +101,7 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     /** Starts a bidirectional streaming call. */
-    public Call talk(String method) {
+    public Call openStream(String method) {
         AsBytes asBytes = new AsBytes();
         ClientCall<byte[], byte[]> delegate = channel.newCall(
                 MethodDescriptor.newBuilder(asBytes, asBytes)
@@ -170,7 +170,7 @@ public final class GrpcClient implements AutoCloseable {
             }
         }
 
-        public void say(byte[] message) {
+        public void send(byte[] message) {
             delegate.sendMessage(message);
         }
 

@@ -30,8 +30,8 @@ final class BindName {
                 && name.chars().allMatch(character -> character == '/' || isPlain(character));
     }
 
-    private static boolean hasLength(String name, int longest) {
-        return !name.isEmpty() && name.length() <= longest;
+    private static boolean hasLength(String name, int maxLength) {
+        return !name.isEmpty() && name.length() <= maxLength;
     }
 
     private static boolean isPlain(int character) {

@@ -109,7 +109,7 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
                 "Content-Type", List.of("application/json"));
     }
 
-    private Map<?, ?> call(WebRequest request, String shown) throws MethodException {
+    private Map<?, ?> call(WebRequest request, String description) throws MethodException {
         WebResponse response;
         try {
             response = client.send(request);
@@ -127,7 +127,7 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
             throw new MethodException(message);
         }
         if (response.code() < 200 || response.code() > 299) {
-            throw new MethodException(reason(response.code()) + " (" + shown + ")");
+            throw new MethodException(reason(response.code()) + " (" + description + ")");
         }
         if (object == null) {
             throw new MethodException(error);

@@ -41,8 +41,8 @@ record Lifetime(long issuedAt, long notBefore, long expiry) {
      *
      * @param nanos 0 for the default, negative for none
      */
-    private static long seconds(long nanos, long usual) {
-        return nanos == 0 ? usual : Math.max(0, nanos / 1_000_000_000);
+    private static long seconds(long nanos, long fallback) {
+        return nanos == 0 ? fallback : Math.max(0, nanos / 1_000_000_000);
     }
 
     /**

@@ -38,7 +38,7 @@ final class AwsMethodTest {
     void start() throws Exception {
         aws = SmallServer.start();
         signedFor = SmallServer.start();
-        answerCaller(USER, "AIDA");
+        respondWithCaller(USER, "AIDA");
     }
 
     @AfterEach
@@ -48,16 +48,17 @@ final class AwsMethodTest {
         signedFor.close();
     }
 
-    private void answerCaller(String arn, String id) {
-        answerSts("<GetCallerIdentityResponse xmlns=\"urn:sts\"><GetCallerIdentityResult><Arn>" + arn + "</Arn><UserId>"
-                + id + "</UserId><Account>1234567890</Account></GetCallerIdentityResult></GetCallerIdentityResponse>");
+    private void respondWithCaller(String arn, String id) {
+        respondAsSts("<GetCallerIdentityResponse xmlns=\"urn:sts\"><GetCallerIdentityResult><Arn>" + arn
+                + "</Arn><UserId>" + id
+                + "</UserId><Account>1234567890</Account></GetCallerIdentityResult></GetCallerIdentityResponse>");
     }
 
-    private void answerSts(String xml) {
+    private void respondAsSts(String xml) {
         aws.response("/", 200, "text/xml", xml);
     }
 
-    private void answerRole(String arn, String id) {
+    private void respondWithRole(String arn, String id) {
         aws.response(
                 "/iam",
                 200,
@@ -118,7 +119,7 @@ final class AwsMethodTest {
         assertThat(identity.projected())
                 .isEqualTo(Map.of("entity_name", "bob", "entity_id", "AIDA", "account_id", "1234567890"));
         assertThat(aws.requested()).hasSize(1);
-        SmallServer.Asked requested = aws.requested().getFirst();
+        SmallServer.Received requested = aws.requested().getFirst();
         assertThat(requested.method()).isEqualTo("POST");
         assertThat(requested.body()).isEqualTo(GET_CALLER_IDENTITY);
         assertThat(requested.headers().get("Host"))
@@ -159,7 +160,7 @@ final class AwsMethodTest {
 
     @Test
     void identifiesAnAssumedRoleByRoleName() throws MethodException {
-        answerCaller("arn:aws:sts::1234567890:assumed-role/my-role/session", "AROA:session");
+        respondWithCaller("arn:aws:sts::1234567890:assumed-role/my-role/session", "AROA:session");
 
         assertThat(method(Map.of()).login(token("")).projected())
                 .isEqualTo(Map.of("entity_name", "my-role", "entity_id", "AROA", "account_id", "1234567890"));
@@ -185,7 +186,7 @@ final class AwsMethodTest {
                 "arn:aws:iam::9:user/bob      | IAM principal arn:aws:iam::9:user/bob is not trusted",
             })
     void rejectsInvalidAndUntrustedCallers(String arn, String text) {
-        answerCaller(arn, "AIDA");
+        respondWithCaller(arn, "AIDA");
 
         assertThatThrownBy(() -> method(Map.of()).login(token(""))).hasMessage(text);
     }
@@ -282,12 +283,12 @@ final class AwsMethodTest {
         aws.response("/", 200, "application/xml", "<x/>");
         assertThatThrownBy(() -> method.login(token(""))).hasMessage("response body is invalid");
         for (String xml : List.of("nope", "<x/>", "<GetCallerIdentityResponse>")) {
-            answerSts(xml);
+            respondAsSts(xml);
             assertThatThrownBy(() -> method.login(token(""))).hasMessage("error parsing STS response");
         }
-        answerSts("<?xml version=\"1.0\"?><!DOCTYPE x [<!ENTITY a \"b\">]><GetCallerIdentityResponse/>");
+        respondAsSts("<?xml version=\"1.0\"?><!DOCTYPE x [<!ENTITY a \"b\">]><GetCallerIdentityResponse/>");
         assertThatThrownBy(() -> method.login(token(""))).hasMessage("error parsing STS response");
-        answerSts("<GetCallerIdentityResponse/>");
+        respondAsSts("<GetCallerIdentityResponse/>");
         assertThatThrownBy(() -> method.login(token("")))
                 .hasMessage("received 0 identities in STS response but expected 1");
     }
@@ -322,8 +323,8 @@ final class AwsMethodTest {
 
     @Test
     void fetchesRolePathAndTags() throws MethodException {
-        answerCaller("arn:aws:sts::1234567890:assumed-role/my-role/session", "AROA:session");
-        answerRole(ROLE, "AROA");
+        respondWithCaller("arn:aws:sts::1234567890:assumed-role/my-role/session", "AROA:session");
+        respondWithRole(ROLE, "AROA");
 
         Identity identity = detailed().login(detailedToken("Action=GetRole&RoleName=my-role&Version=1"));
 
@@ -333,18 +334,18 @@ final class AwsMethodTest {
                 .containsEntry("entity_tags.none", "")
                 .doesNotContainKey("entity_tags.x");
         assertThat(identity.selectable()).containsEntry("entity_tags", Map.of("env", "prod", "none", ""));
-        assertThat(aws.requested()).extracting(SmallServer.Asked::path).containsExactly("/", "/iam");
+        assertThat(aws.requested()).extracting(SmallServer.Received::path).containsExactly("/", "/iam");
         assertThat(aws.requested().getLast().headers().getFirst("X-Amz-Date")).isEqualTo("today");
     }
 
     @Test
     void rejectsDetailsOfAnotherEntity() throws MethodException {
         String token = detailedToken("Action=GetRole&RoleName=my-role");
-        answerCaller("arn:aws:sts::1234567890:assumed-role/my-role/session", "AROA:session");
-        answerRole(ROLE, "OTHER");
+        respondWithCaller("arn:aws:sts::1234567890:assumed-role/my-role/session", "AROA:session");
+        respondWithRole(ROLE, "OTHER");
         assertThatThrownBy(() -> detailed().login(token)).hasMessage("unique id mismatch in login token");
 
-        answerRole("arn:aws:iam::1234567890:role/else/my-role", "AROA");
+        respondWithRole("arn:aws:iam::1234567890:role/else/my-role", "AROA");
         assertThatThrownBy(() -> detailed().login(token))
                 .hasMessage("IAM principal arn:aws:iam::1234567890:role/else/my-role is not trusted");
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class BindingsTest {
 
-    private static final String NAME_FAULT =
+    private static final String NAME_ERROR =
             "Invalid Binding Rule: invalid BindName or BindVars: failed to validate bindType \"service\": ";
 
     /** The fields of the auth method in the transcript acl-login-jwt.json. */
@@ -79,10 +79,10 @@ final class BindingsTest {
 
     @Test
     void oneInvalidNameFailsTheLogin() {
-        Identity odd = identity("a b", "", "", List.of());
+        Identity malformed = identity("a b", "", "", List.of());
         List<BindingRule> rules = List.of(rule("", "service", "web"), rule("", "service", "${value.user}"));
 
-        assertThatThrownBy(() -> Bindings.of(rules, odd, new FewTemplates()))
+        assertThatThrownBy(() -> Bindings.of(rules, malformed, new FewTemplates()))
                 .isInstanceOf(MethodException.class)
                 .hasMessage("invalid bind name: \"a b\"");
     }
@@ -139,7 +139,7 @@ final class BindingsTest {
                 "-a             | invalid bind name: \"-a\"",
             })
     void rejectsInvalidBindNames(String name, String reason) {
-        assertThatThrownBy(() -> check("", "service", name, null)).hasMessage(NAME_FAULT + reason);
+        assertThatThrownBy(() -> check("", "service", name, null)).hasMessage(NAME_ERROR + reason);
     }
 
     @Test

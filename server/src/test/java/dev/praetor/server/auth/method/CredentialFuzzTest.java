@@ -41,8 +41,8 @@ final class CredentialFuzzTest {
         try {
             attempt.run();
             return true;
-        } catch (MethodException | IOException refused) {
-            assertThat(refused.getMessage()).as(given).isNotEmpty().doesNotContain("Exception");
+        } catch (MethodException | IOException rejected) {
+            assertThat(rejected.getMessage()).as(given).isNotEmpty().doesNotContain("Exception");
             return false;
         } catch (RuntimeException unexpected) {
             return fail(given, unexpected);

@@ -44,7 +44,7 @@ final class IssuerCompatibilityTest {
     @BeforeEach
     void start() throws IOException {
         server = SmallServer.start();
-        server.answerJson("/keys", KEYS);
+        server.respondJson("/keys", KEYS);
     }
 
     @AfterEach
@@ -64,7 +64,7 @@ final class IssuerCompatibilityTest {
     }
 
     private AuthMethod discovered() throws MethodException {
-        server.answerJson(
+        server.respondJson(
                 "/.well-known/openid-configuration",
                 "{'issuer':'URL','jwks_uri':'URL/keys','id_token_signing_alg_values_supported':['ES256']}"
                         .replace("URL", server.url())
@@ -101,7 +101,7 @@ final class IssuerCompatibilityTest {
 
     @Test
     void ignoresNullMembersOfAKey() throws MethodException {
-        server.answerJson("/keys", KEYS.replace("\"kty\"", "\"x5c\":null,\"d\":null,\"key_ops\":null,\"kty\""));
+        server.respondJson("/keys", KEYS.replace("\"kty\"", "\"x5c\":null,\"d\":null,\"key_ops\":null,\"kty\""));
 
         assertLogsIn(method("JWKSURL", server.url() + "/keys"), TOKEN);
     }
@@ -131,7 +131,7 @@ final class IssuerCompatibilityTest {
     @Test
     void sendsThePasswordOfTheUrlOnlyToItsOrigin() throws Exception {
         try (SmallServer other = SmallServer.start()) {
-            other.answerJson("/keys", KEYS);
+            other.respondJson("/keys", KEYS);
             server.response("/first", new Given(302, Map.of("Location", server.url() + "/second"), ""));
             server.response("/second", new Given(302, Map.of("Location", other.url() + "/keys"), ""));
 
@@ -176,7 +176,7 @@ final class IssuerCompatibilityTest {
         Path file = Files.writeString(directory.resolve("ca.pem"), PemText.of(authority.certificate()));
         environment.put(variable, variable.endsWith("FILE") ? file.toString() : "/missing:" + directory);
         try (SmallServer secure = SmallServer.start(authority)) {
-            secure.answerJson("/keys", KEYS);
+            secure.respondJson("/keys", KEYS);
 
             assertLogsIn(method("JWKSURL", secure.url() + "/keys"), TOKEN);
         }
@@ -221,7 +221,7 @@ final class IssuerCompatibilityTest {
     void stopsTrustingAWithdrawnKeyWhenTheCacheExpires(String cacheControl, int seconds) throws MethodException {
         server.response("/keys", new Given(200, Map.of("Cache-Control", cacheControl), KEYS));
         AuthMethod method = method("JWKSURL", server.url() + "/keys");
-        server.answerJson("/keys", "{\"keys\":[]}");
+        server.respondJson("/keys", "{\"keys\":[]}");
 
         clock.advance(Duration.ofSeconds(seconds).minusMillis(1));
         assertLogsIn(method, TOKEN);
@@ -239,7 +239,7 @@ final class IssuerCompatibilityTest {
         assertLogsIn(method, TOKEN);
         assertThat(server.requested()).hasSize(2);
 
-        server.answerJson("/keys", "{\"keys\":[]}");
+        server.respondJson("/keys", "{\"keys\":[]}");
         clock.advance(Duration.ofSeconds(30));
         assertThatThrownBy(() -> method.login(TOKEN)).hasMessageEndingWith("failed to verify id token signature");
     }

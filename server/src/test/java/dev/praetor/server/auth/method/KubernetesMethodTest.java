@@ -49,7 +49,7 @@ final class KubernetesMethodTest {
     }
 
     private void account(String annotations) {
-        server.answerJson(
+        server.respondJson(
                 ACCOUNT,
                 ("{'kind':'ServiceAccount','apiVersion':'v1','metadata':{'name':'demo','annotations':{" + annotations
                                 + "}}}")
@@ -75,7 +75,7 @@ final class KubernetesMethodTest {
                                 "serviceaccount.namespace", "default",
                                 "serviceaccount.name", "demo",
                                 "serviceaccount.uid", "u-1")));
-        assertThat(server.requested()).extracting(SmallServer.Asked::path).containsExactly(REVIEWS, ACCOUNT);
+        assertThat(server.requested()).extracting(SmallServer.Received::path).containsExactly(REVIEWS, ACCOUNT);
         assertThat(server.requested())
                 .allSatisfy(requested -> assertThat(requested.headers().getFirst("Authorization"))
                         .isEqualTo("Bearer " + OURS));
@@ -107,7 +107,7 @@ final class KubernetesMethodTest {
         assertThatThrownBy(() -> method(server.url() + "/base/x/").login(TOKEN))
                 .hasMessage(
                         "the server could not find the requested resource (post tokenreviews.authentication.k8s.io)");
-        assertThat(server.requested()).extracting(SmallServer.Asked::path).containsExactly("/base/x" + REVIEWS);
+        assertThat(server.requested()).extracting(SmallServer.Received::path).containsExactly("/base/x" + REVIEWS);
     }
 
     @ParameterizedTest

@@ -8,8 +8,8 @@ import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.PemText;
-import dev.praetor.server.auth.method.SmallServer.Asked;
 import dev.praetor.server.auth.method.SmallServer.Given;
+import dev.praetor.server.auth.method.SmallServer.Received;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ final class KubernetesRetryTest {
     @BeforeEach
     void start() throws Exception {
         server = SmallServer.start(AUTHORITY);
-        server.answerJson(ACCOUNT, "{}");
+        server.respondJson(ACCOUNT, "{}");
     }
 
     @AfterEach
@@ -104,7 +104,7 @@ final class KubernetesRetryTest {
         server.response("/moved", REVIEW);
 
         assertThat(login()).isEqualTo("demo");
-        Asked repeated = server.requested().get(1);
+        Received repeated = server.requested().get(1);
         assertThat(repeated.method()).isEqualTo("POST");
         assertThat(repeated.body()).contains(TOKEN);
         assertThat(repeated.headers().getFirst("Authorization")).isEqualTo("Bearer " + TOKEN);

@@ -44,11 +44,11 @@ final class PublishedKeysTest {
     }
 
     private void publish(String... keys) {
-        server.answerJson(KEYS, "{\"keys\":[" + String.join(",", keys) + "]}");
+        server.respondJson(KEYS, "{\"keys\":[" + String.join(",", keys) + "]}");
     }
 
     private void describe(String document) {
-        server.answerJson(DOCUMENT, document.replace("URL", server.url()).replace('\'', '"'));
+        server.respondJson(DOCUMENT, document.replace("URL", server.url()).replace('\'', '"'));
     }
 
     private AuthMethod published() throws MethodException {
@@ -123,7 +123,7 @@ final class PublishedKeysTest {
                 .hasMessage(
                         begin + "failed to decode keys: expected Content-Type = application/json, got \"text/plain\": "
                                 + "invalid character 'x' looking for beginning of value x");
-        server.answerJson(KEYS, "[]");
+        server.respondJson(KEYS, "[]");
         assertThatThrownBy(this::published)
                 .hasMessage(
                         begin + "failed to decode keys: got Content-Type = application/json, but could not unmarshal "
@@ -147,7 +147,7 @@ final class PublishedKeysTest {
     void trustsTheConfiguredCa() throws Exception {
         EphemeralCa authority = new EphemeralCa("authority");
         try (SmallServer secure = SmallServer.start(authority)) {
-            secure.answerJson(KEYS, "{\"keys\":[" + FIRST.jwk("first") + "]}");
+            secure.respondJson(KEYS, "{\"keys\":[" + FIRST.jwk("first") + "]}");
             String url = secure.url() + KEYS;
             AuthMethod method = method(Map.of("JWKSURL", url, "JWKSCACert", PemText.of(authority.certificate())));
 
@@ -190,7 +190,7 @@ final class PublishedKeysTest {
         assertThat(method.login(token).projected()).isEqualTo(Map.of("value.user", "alice"));
         method.login(token);
 
-        assertThat(server.requested()).extracting(SmallServer.Asked::path).containsExactly(DOCUMENT, KEYS);
+        assertThat(server.requested()).extracting(SmallServer.Received::path).containsExactly(DOCUMENT, KEYS);
     }
 
     @ParameterizedTest

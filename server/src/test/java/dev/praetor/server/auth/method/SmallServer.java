@@ -22,7 +22,7 @@ import java.util.function.Function;
 final class SmallServer implements AutoCloseable {
 
     /** A recorded request. */
-    record Asked(String method, String path, Headers headers, String body) {}
+    record Received(String method, String path, Headers headers, String body) {}
 
     /** A canned response. */
     record Given(int code, Map<String, String> headers, byte[] body) {
@@ -33,8 +33,8 @@ final class SmallServer implements AutoCloseable {
     }
 
     private final HttpServer server;
-    private final Map<String, Function<Asked, Given>> responses = new ConcurrentHashMap<>();
-    private final List<Asked> requested = new CopyOnWriteArrayList<>();
+    private final Map<String, Function<Received, Given>> responses = new ConcurrentHashMap<>();
+    private final List<Received> requested = new CopyOnWriteArrayList<>();
 
     private SmallServer(HttpServer server) {
         this.server = server;
@@ -72,15 +72,15 @@ final class SmallServer implements AutoCloseable {
         response(path, request -> given);
     }
 
-    void response(String path, Function<Asked, Given> handler) {
+    void response(String path, Function<Received, Given> handler) {
         responses.put(path, handler);
     }
 
-    void answerJson(String path, String body) {
+    void respondJson(String path, String body) {
         response(path, 200, "application/json", body);
     }
 
-    List<Asked> requested() {
+    List<Received> requested() {
         return requested;
     }
 
@@ -88,7 +88,7 @@ final class SmallServer implements AutoCloseable {
         try (exchange) {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             String path = exchange.getRequestURI().toString();
-            Asked request = new Asked(exchange.getRequestMethod(), path, exchange.getRequestHeaders(), body);
+            Received request = new Received(exchange.getRequestMethod(), path, exchange.getRequestHeaders(), body);
             requested.add(request);
             Given given = responses
                     .getOrDefault(path, unknown -> new Given(404, Map.of(), "nothing here"))

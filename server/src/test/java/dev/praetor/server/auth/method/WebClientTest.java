@@ -53,7 +53,7 @@ final class WebClientTest {
             try (Socket socket = listener.accept()) {
                 readHead(socket);
                 socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
-            } catch (IOException gone) {
+            } catch (IOException removed) {
                 // The client closed the connection.
             }
         });
