@@ -13,7 +13,7 @@ import java.util.List;
  * @param encrypted whether the block's headers mark it as encrypted (RFC 1421)
  * @param bytes the decoded content
  */
-record PemBlock(String type, boolean encrypted, byte[] bytes) {
+public record PemBlock(String type, boolean encrypted, byte[] bytes) {
 
     private static final String BEGIN = "-----BEGIN ";
     private static final String END = "-----END ";
@@ -26,7 +26,7 @@ record PemBlock(String type, boolean encrypted, byte[] bytes) {
      * Returns all complete blocks in order, skipping malformed blocks and surrounding text. Allows a byte order mark,
      * and a block that starts on the line where another ends.
      */
-    static List<PemBlock> all(byte[] file) {
+    public static List<PemBlock> all(byte[] file) {
         List<PemBlock> blocks = new ArrayList<>();
         String type = "";
         boolean encrypted = false;

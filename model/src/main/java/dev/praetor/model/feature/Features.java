@@ -6,7 +6,7 @@ import java.util.Set;
 public final class Features {
 
     /** Every feature that this release supports, except {@link Feature#BASELINE}. */
-    public static final Set<Feature> SUPPORTED = Set.of();
+    public static final Set<Feature> SUPPORTED = Set.of(Feature.MESH);
 
     private Features() {}
 }

@@ -1,0 +1,116 @@
+package dev.praetor.base.pki;
+
+import dev.praetor.base.tls.PemBlock;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.util.BigIntegers;
+
+/** An X.509 certificate. Immutable. */
+public final class Certificate {
+
+    private static final String BLOCK = "CERTIFICATE";
+    private static final String MALFORMED = "malformed certificate";
+
+    private final X509CertificateHolder holder;
+    private final SubjectKey key;
+    private final Instant notBefore;
+    private final Instant notAfter;
+
+    Certificate(X509CertificateHolder holder) {
+        this.holder = holder;
+        this.key = new SubjectKey(holder.getSubjectPublicKeyInfo());
+        this.notBefore = holder.getNotBefore().toInstant();
+        this.notAfter = holder.getNotAfter().toInstant();
+    }
+
+    /** Parses the first PEM block. */
+    public static Certificate parse(String pem) {
+        return parse(Pem.blocks(pem).getFirst());
+    }
+
+    /** Parses every PEM block; there must be at least one. */
+    public static List<Certificate> parseAll(String pem) {
+        return Pem.blocks(pem).stream().map(Certificate::parse).toList();
+    }
+
+    private static Certificate parse(PemBlock block) {
+        if (!block.type().equals(BLOCK)) {
+            throw new PkiException("PEM-block should be CERTIFICATE type");
+        }
+        return Der.parse(MALFORMED, () -> new Certificate(new X509CertificateHolder(block.bytes())));
+    }
+
+    public String pem() {
+        return Pem.encode(BLOCK, Der.encode(holder.toASN1Structure()));
+    }
+
+    /** Returns the SHA-1 hash of the encoding, in hex with colons. */
+    public String fingerprint() {
+        return Der.hex(Der.digest("SHA-1", Der.encode(holder.toASN1Structure())));
+    }
+
+    public BigInteger serial() {
+        return holder.getSerialNumber();
+    }
+
+    /** Returns the serial number in hex with colons. */
+    public String serialText() {
+        return Der.hex(BigIntegers.asUnsignedByteArray(serial()));
+    }
+
+    public Instant notBefore() {
+        return notBefore;
+    }
+
+    public Instant notAfter() {
+        return notAfter;
+    }
+
+    public SubjectKey key() {
+        return key;
+    }
+
+    /** Returns the subject key identifier in hex with colons. */
+    public String keyId() {
+        return Der.hex(keyIdBytes());
+    }
+
+    byte[] keyIdBytes() {
+        return Der.parse(MALFORMED, () -> {
+            SubjectKeyIdentifier id = SubjectKeyIdentifier.fromExtensions(holder.getExtensions());
+            return id == null ? key.id() : id.getKeyIdentifier();
+        });
+    }
+
+    public SubjectNames names() {
+        return Der.parse(MALFORMED, () -> SubjectNames.of(SubjectNames.all(holder.getExtensions())));
+    }
+
+    public boolean isAuthority() {
+        return Der.parse(MALFORMED, () -> {
+            BasicConstraints constraints = BasicConstraints.fromExtensions(holder.getExtensions());
+            return constraints != null && constraints.isCA();
+        });
+    }
+
+    /** Returns whether this certificate names the other as its issuer and has its signature. */
+    public boolean isIssuedBy(Certificate issuer) {
+        return holder.getIssuer().equals(issuer.holder.getSubject()) && hasSignatureOf(issuer.key);
+    }
+
+    private boolean hasSignatureOf(SubjectKey signer) {
+        try {
+            return Der.parse(MALFORMED, () -> holder.isSignatureValid(signer.verifier()));
+        } catch (PkiException otherAlgorithm) {
+            return false;
+        }
+    }
+
+    X509CertificateHolder holder() {
+        return holder;
+    }
+}

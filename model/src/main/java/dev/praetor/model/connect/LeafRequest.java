@@ -1,0 +1,30 @@
+package dev.praetor.model.connect;
+
+import dev.praetor.base.pki.KeySpec;
+import dev.praetor.base.pki.SigningKey;
+import dev.praetor.base.pki.SigningRequest;
+import dev.praetor.base.pki.SubjectNames;
+import java.net.InetAddress;
+import java.util.List;
+
+/**
+ * A new private key and the signing request for its leaf certificate.
+ *
+ * @param privateKeyPem an {@code EC PRIVATE KEY} on the curve P-256
+ * @param csrPem the value for {@link CASignRequest#csr}
+ */
+public record LeafRequest(String privateKeyPem, String csrPem) {
+
+    /** Generates a key and a request. The first call loads BouncyCastle, so do not call this on an event loop. */
+    public static LeafRequest generate(SpiffeId id, List<String> dnsNames, List<InetAddress> addresses) {
+        SigningKey key = SigningKey.generate(KeySpec.DEFAULT);
+        SubjectNames names = new SubjectNames(List.of(id.uri()), dnsNames, addresses);
+        return new LeafRequest(key.pem(), SigningRequest.forLeaf(key, names));
+    }
+
+    /** Omits the key. */
+    @Override
+    public String toString() {
+        return "LeafRequest[]";
+    }
+}
