@@ -1,0 +1,53 @@
+package dev.praetor.model.chain;
+
+/**
+ * A service, or a subset of it, in a datacenter or peer.
+ *
+ * @param datacenter empty for the local one during validation, and for a peer's service during compilation
+ */
+record Target(String service, String subset, String datacenter, String peer) {
+
+    /** The only namespace and partition. */
+    static final String DEFAULT = "default";
+
+    /** Returns a service name qualified by its namespace and partition. */
+    static String qualified(String service) {
+        return service + "." + DEFAULT + "." + DEFAULT;
+    }
+
+    /** Applies a redirect or failover. Unset fields are inherited, but the subset only within the same service. */
+    Target with(String toService, String toSubset, String toDatacenter, String toPeer) {
+        boolean other = !toService.isEmpty() && !toService.equals(service);
+        return new Target(
+                other ? toService : service,
+                toSubset.isEmpty() && !other ? subset : toSubset,
+                toDatacenter.isEmpty() ? datacenter : toDatacenter,
+                toPeer);
+    }
+
+    String id() {
+        return isLocal()
+                ? subsetPrefix() + qualified(service) + "." + datacenter
+                : qualified(service) + ".external." + peer;
+    }
+
+    /** Returns the name in error messages. Like Consul, validation calls the local datacenter {@code dc1}. */
+    String describe() {
+        return isLocal() ? id() + (datacenter.isEmpty() ? "dc1" : "") : subsetPrefix() + id();
+    }
+
+    String sni(String trustDomain) {
+        return isLocal()
+                ? subsetPrefix() + String.join(".", service, DEFAULT, datacenter, "internal", trustDomain)
+                : "";
+    }
+
+    /** Returns whether the service belongs to this cluster or a federated one, not to a peer. */
+    boolean isLocal() {
+        return peer.isEmpty();
+    }
+
+    private String subsetPrefix() {
+        return subset.isEmpty() ? "" : subset + ".";
+    }
+}
