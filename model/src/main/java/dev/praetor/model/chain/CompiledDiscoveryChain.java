@@ -35,12 +35,12 @@ public record CompiledDiscoveryChain(
         @Key("AutoVirtualIPs") @Nullable List<String> autoVirtualIps,
         @Key("ManualVirtualIPs") @Nullable List<String> manualVirtualIps) {
 
-    /** @throws ChainException if the chain has no such node */
+    /** Returns a node, or throws a {@link ChainException} if the chain lacks it. */
     public DiscoveryGraphNode node(String key) {
         return require(nodes, "node", key);
     }
 
-    /** @throws ChainException if the chain has no such target */
+    /** Returns a target, or throws a {@link ChainException} if the chain lacks it. */
     public DiscoveryTarget target(String id) {
         return require(targets, "target", id);
     }
