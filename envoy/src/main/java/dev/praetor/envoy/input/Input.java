@@ -2,6 +2,8 @@ package dev.praetor.envoy.input;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.envoy.resource.Key;
+import dev.praetor.model.chain.ChainOverrides;
+import dev.praetor.model.chain.CompiledDiscoveryChain;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.MeshConfigEntry;
 import java.util.List;
@@ -19,6 +21,18 @@ public sealed interface Input<T> extends Key<T> {
         @Override
         public String describe() {
             return "registration of proxy " + GoQuote.quote(proxyId) + " on node " + GoQuote.quote(node);
+        }
+    }
+
+    /**
+     * A service's compiled discovery chain, including its virtual IPs.
+     *
+     * @param datacenter the datacenter to evaluate the chain in; the local servers compile it
+     */
+    record Chain(String service, String datacenter, ChainOverrides overrides) implements Input<CompiledDiscoveryChain> {
+        @Override
+        public String describe() {
+            return "discovery chain of " + GoQuote.quote(service);
         }
     }
 

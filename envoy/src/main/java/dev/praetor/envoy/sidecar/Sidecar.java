@@ -2,17 +2,23 @@ package dev.praetor.envoy.sidecar;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.envoy.common.FixedResource;
+import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.common.LocalCluster;
 import dev.praetor.envoy.common.MeshTls;
 import dev.praetor.envoy.common.ProxySettings;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Proxy;
+import dev.praetor.envoy.outbound.Outbound;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Manifest;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.resource.ResourceKey;
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.resource.UnavailableException;
+import dev.praetor.envoy.type.EncodingException;
+import dev.praetor.envoy.type.Message;
+import dev.praetor.envoy.type.UserJson;
+import java.util.List;
 import java.util.Set;
 
 /** The key of a sidecar proxy's manifest, from which all of its resources are reached. */
@@ -32,7 +38,24 @@ public record Sidecar(String node, String proxyId) implements Derived<Manifest> 
         tls.secrets().forEach(manifest::add);
         manifest.attempt(
                 "local application", Set.of(ResourceType.CLUSTER), () -> manifest.add(localApp(proxy, settings)));
+        ListenerOptions options = new ListenerOptions(List.of(), List.of(), tracing(settings, manifest));
+        Outbound.add(manifest, reader, proxy, settings, options);
         return manifest.build();
+    }
+
+    private static Message tracing(ProxySettings settings, Manifest.Builder manifest) {
+        if (settings.listenerTracingJson().isEmpty()) {
+            return ListenerOptions.DEFAULT_TRACING;
+        }
+        try {
+            return UserJson.parse(
+                    "envoy_listener_tracing_json",
+                    settings.listenerTracingJson(),
+                    ListenerOptions.HTTP_MANAGER + ".Tracing");
+        } catch (EncodingException e) {
+            manifest.warn("ignoring " + e.getMessage());
+            return ListenerOptions.DEFAULT_TRACING;
+        }
     }
 
     private static ResourceKey localApp(Proxy proxy, ProxySettings settings) {

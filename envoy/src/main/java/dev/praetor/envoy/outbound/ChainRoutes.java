@@ -1,0 +1,190 @@
+package dev.praetor.envoy.outbound;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.envoy.common.MeshEntry;
+import dev.praetor.envoy.common.Routes;
+import dev.praetor.envoy.input.Input;
+import dev.praetor.envoy.resource.Reader;
+import dev.praetor.envoy.resource.Resource;
+import dev.praetor.envoy.resource.ResourceKey;
+import dev.praetor.envoy.resource.ResourceType;
+import dev.praetor.envoy.resource.UnavailableException;
+import dev.praetor.envoy.type.Message;
+import dev.praetor.model.chain.CompiledDiscoveryChain;
+import dev.praetor.model.chain.DiscoveryGraphNode;
+import dev.praetor.model.chain.DiscoveryRoute;
+import dev.praetor.model.chain.DiscoverySplit;
+import dev.praetor.model.config.chain.CookieConfig;
+import dev.praetor.model.config.chain.HashPolicy;
+import dev.praetor.model.config.chain.LoadBalancer;
+import dev.praetor.model.config.chain.ServiceRoute;
+import dev.praetor.model.config.chain.ServiceRouteDestination;
+import dev.praetor.model.config.chain.ServiceSplit;
+import dev.praetor.model.config.entry.HTTPHeaderModifiers;
+import dev.praetor.model.config.entry.MeshConfigEntry;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The route configuration of an HTTP upstream that has a router, splitter or resolver. */
+record ChainRoutes(String name, Input.Chain chain) implements ResourceKey {
+
+    /** Envoy's weights are integers, and a split has two decimal places. */
+    private static final float WEIGHT_SCALE = 100;
+
+    @Override
+    public ResourceType type() {
+        return ResourceType.ROUTE;
+    }
+
+    @Override
+    public Resource compute(Reader reader) {
+        CompiledDiscoveryChain compiled = reader.get(chain);
+        DiscoveryGraphNode start = compiled.node(compiled.startNode());
+        List<Message> routes = start.type().equals(DiscoveryGraphNode.ROUTER)
+                ? Chains.orEmpty(start.routes()).stream()
+                        .map(route -> route(compiled, route))
+                        .toList()
+                : List.of(defaultRoute(compiled, start));
+        return Resource.of(this, Routes.configuration(name, name, routes).withAll(validation(reader)));
+    }
+
+    /** Returns the field that makes Envoy reject routes to unknown clusters, if the mesh entry asks for it. */
+    static Message validation(Reader reader) {
+        return Message.EMPTY.withIf(
+                MeshEntry.read(reader).filter(MeshConfigEntry::validateClusters).isPresent(),
+                "validate_clusters",
+                true);
+    }
+
+    private static Message defaultRoute(CompiledDiscoveryChain compiled, DiscoveryGraphNode start) {
+        Duration requestTimeout =
+                start.resolver() == null ? Duration.ZERO : start.resolver().requestTimeout();
+        return Message.of("match", Routes.MATCH_ALL)
+                .with("route", action(compiled, start).with("timeout", timeout(requestTimeout)));
+    }
+
+    private static Message route(CompiledDiscoveryChain compiled, DiscoveryRoute step) {
+        ServiceRoute definition = Objects.requireNonNullElse(step.definition(), new ServiceRoute(null, null));
+        Message route = Message.of("match", RouteMatches.of(definition.match()))
+                .with("route", action(compiled, compiled.node(step.nextNode())));
+        ServiceRouteDestination destination = definition.destination();
+        if (destination == null) {
+            return route;
+        }
+        return route.with("route.prefix_rewrite", destination.prefixRewrite())
+                .with("route.timeout", timeout(destination.requestTimeout()))
+                .with("route.idle_timeout", timeout(destination.idleTimeout()))
+                .with("route.retry_policy", retryPolicy(destination))
+                .withAll(headers("request", destination.requestHeaders()))
+                .withAll(headers("response", destination.responseHeaders()));
+    }
+
+    private static Message action(CompiledDiscoveryChain compiled, DiscoveryGraphNode node) {
+        Message action = node.type().equals(DiscoveryGraphNode.SPLITTER)
+                ? Message.of(
+                        "weighted_clusters.clusters",
+                        Chains.orEmpty(node.splits()).stream()
+                                .map(split -> weighted(compiled, split))
+                                .toList())
+                : Message.of("cluster", cluster(compiled, node));
+        return action.with("hash_policy", hashPolicies(node.loadBalancer()));
+    }
+
+    private static Message weighted(CompiledDiscoveryChain compiled, DiscoverySplit split) {
+        Message weighted = Message.of("name", cluster(compiled, compiled.node(split.nextNode())))
+                .with("weight", (int) (split.weight() * WEIGHT_SCALE));
+        ServiceSplit definition = split.definition();
+        return definition == null
+                ? weighted
+                : weighted.withAll(headers("request", definition.requestHeaders()))
+                        .withAll(headers("response", definition.responseHeaders()));
+    }
+
+    private static String cluster(CompiledDiscoveryChain compiled, DiscoveryGraphNode node) {
+        return Names.cluster(compiled, Chains.resolver(compiled, node).target());
+    }
+
+    /** In a config entry, zero selects Envoy's default and a negative value disables the timeout. */
+    private static @Nullable Duration timeout(Duration configured) {
+        if (configured.isZero()) {
+            return null;
+        }
+        return configured.isNegative() ? Duration.ZERO : configured;
+    }
+
+    private static @Nullable Message retryPolicy(ServiceRouteDestination destination) {
+        List<Integer> statusCodes = Chains.orEmpty(destination.retryOnStatusCodes());
+        Set<String> conditions = new LinkedHashSet<>(Chains.orEmpty(destination.retryOn()));
+        if (destination.retryOnConnectFailure()) {
+            conditions.add("connect-failure");
+        }
+        if (!statusCodes.isEmpty()) {
+            conditions.add("retriable-status-codes");
+        }
+        if (conditions.isEmpty() && destination.numRetries() == 0) {
+            return null;
+        }
+        return Message.of("retry_on", String.join(",", conditions))
+                .withIf(destination.numRetries() > 0, "num_retries", destination.numRetries())
+                .with("retriable_status_codes", statusCodes);
+    }
+
+    private static Message headers(String direction, @Nullable HTTPHeaderModifiers modifiers) {
+        if (modifiers == null) {
+            return Message.EMPTY;
+        }
+        List<Message> additions = Stream.concat(
+                        headerOptions(modifiers.add(), "APPEND_IF_EXISTS_OR_ADD"),
+                        headerOptions(modifiers.set(), "OVERWRITE_IF_EXISTS_OR_ADD"))
+                .toList();
+        return Message.of(direction + "_headers_to_add", additions)
+                .with(direction + "_headers_to_remove", modifiers.remove());
+    }
+
+    private static Stream<Message> headerOptions(@Nullable Map<String, String> headers, String action) {
+        return Objects.requireNonNullElse(headers, Map.<String, String>of()).entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .map(header -> Message.of("header.key", header.getKey())
+                        .with("header.value", header.getValue())
+                        .with("append_action", action));
+    }
+
+    private static List<Message> hashPolicies(@Nullable LoadBalancer balancer) {
+        if (balancer == null
+                || !(balancer.policy().equals("ring_hash") || balancer.policy().equals("maglev"))) {
+            return List.of();
+        }
+        return Chains.orEmpty(balancer.hashPolicies()).stream()
+                .map(policy -> hashSource(policy).with("terminal", policy.terminal()))
+                .toList();
+    }
+
+    private static Message hashSource(HashPolicy policy) {
+        if (policy.sourceIp()) {
+            return Message.of("connection_properties.source_ip", true);
+        }
+        return switch (policy.field()) {
+            case "header" -> Message.of("header.header_name", policy.fieldValue());
+            case "query_parameter" -> Message.of("query_parameter.name", policy.fieldValue());
+            case "cookie" -> Message.of("cookie", cookie(policy.cookieConfig()).with("name", policy.fieldValue()));
+            default ->
+                throw UnavailableException.failed("unsupported hash policy field " + GoQuote.quote(policy.field()));
+        };
+    }
+
+    /** With a TTL, Envoy sets a missing cookie; a TTL of zero makes it a session cookie. */
+    private static Message cookie(@Nullable CookieConfig config) {
+        if (config == null) {
+            return Message.EMPTY;
+        }
+        return Message.of("path", config.path())
+                .withIf(!config.ttl().isZero(), "ttl", config.ttl())
+                .withIf(config.session(), "ttl", Duration.ZERO);
+    }
+}

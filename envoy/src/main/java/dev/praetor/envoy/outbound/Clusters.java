@@ -1,0 +1,116 @@
+package dev.praetor.envoy.outbound;
+
+import dev.praetor.envoy.common.ConfigSources;
+import dev.praetor.envoy.common.HttpProtocols;
+import dev.praetor.envoy.type.Message;
+import dev.praetor.model.config.chain.LeastRequestConfig;
+import dev.praetor.model.config.chain.LoadBalancer;
+import dev.praetor.model.config.chain.RingHashConfig;
+import dev.praetor.model.config.entry.PassiveHealthCheck;
+import dev.praetor.model.config.entry.UpstreamLimits;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Builds outbound clusters without their TLS settings. */
+final class Clusters {
+
+    private Clusters() {}
+
+    /** Returns a cluster whose endpoints come over EDS. */
+    static Message eds(String name, Duration connectTimeout, Caller caller) {
+        return Message.of("name", name)
+                .with("type", "EDS")
+                .with("eds_cluster_config.eds_config", ConfigSources.ads(caller.fetchTimeout()))
+                .with("connect_timeout", connectTimeout)
+                .with("outlier_detection", Message.EMPTY);
+    }
+
+    /** Returns an EDS cluster that never falls back to unhealthy endpoints, however few are healthy. */
+    static Message service(String name, Duration connectTimeout, Caller caller) {
+        return eds(name, connectTimeout, caller)
+                .with("alt_stat_name", name)
+                .with("common_lb_config.healthy_panic_threshold", Message.EMPTY);
+    }
+
+    /** Returns a cluster that uses the first of its members that has healthy endpoints. */
+    static Message aggregate(String name, Duration connectTimeout, List<String> members) {
+        return Message.of("name", name)
+                .with("alt_stat_name", name)
+                .with("connect_timeout", connectTimeout)
+                .with("lb_policy", "CLUSTER_PROVIDED")
+                .with("cluster_type.name", "envoy.clusters.aggregate")
+                .with(
+                        "cluster_type.typed_config",
+                        Message.any("envoy.extensions.clusters.aggregate.v3.ClusterConfig")
+                                .with("clusters", members));
+    }
+
+    /** Returns a cluster that connects to the address that the application dialed. */
+    static Message originalDestination(String name, Duration connectTimeout) {
+        return Message.of("name", name)
+                .with("type", "ORIGINAL_DST")
+                .with("lb_policy", "CLUSTER_PROVIDED")
+                .with("connect_timeout", connectTimeout);
+    }
+
+    /** Returns a cluster without endpoints. */
+    static Message unreachable(String name) {
+        return Message.of("name", name).with("type", "STATIC");
+    }
+
+    /** Applies an upstream's limits and passive health check, and the protocol. */
+    static Message configure(Message cluster, UpstreamSettings settings, String protocol) {
+        Message configured = cluster.with("circuit_breakers", circuitBreakers(settings.limits()))
+                .with("outlier_detection", outlierDetection(settings.passiveHealthCheck()));
+        return HttpProtocols.isHttp2(protocol) ? HttpProtocols.useHttp2(configured) : configured;
+    }
+
+    static Message balance(Message cluster, @Nullable LoadBalancer balancer) {
+        if (balancer == null || balancer.policy().isEmpty()) {
+            return cluster;
+        }
+        Message balanced = cluster.with("lb_policy", balancer.policy().toUpperCase(Locale.ROOT));
+        // Zero means unset: Envoy rejects a choice count below 2, and a maximum ring size below the minimum.
+        LeastRequestConfig leastRequest = balancer.leastRequestConfig();
+        if (leastRequest != null && balancer.policy().equals("least_request")) {
+            return balanced.with(
+                    "least_request_lb_config", Message.of("choice_count", nonZero(leastRequest.choiceCount())));
+        }
+        RingHashConfig ring = balancer.ringHashConfig();
+        if (ring != null && balancer.policy().equals("ring_hash")) {
+            return balanced.with(
+                    "ring_hash_lb_config",
+                    Message.of("minimum_ring_size", nonZero(ring.minimumRingSize()))
+                            .with("maximum_ring_size", nonZero(ring.maximumRingSize())));
+        }
+        return balanced;
+    }
+
+    private static Message circuitBreakers(@Nullable UpstreamLimits limits) {
+        if (limits == null) {
+            return Message.EMPTY;
+        }
+        return Message.of(
+                "thresholds",
+                List.of(Message.of("max_connections", limits.maxConnections())
+                        .with("max_pending_requests", limits.maxPendingRequests())
+                        .with("max_requests", limits.maxConcurrentRequests())));
+    }
+
+    private static Message outlierDetection(@Nullable PassiveHealthCheck check) {
+        if (check == null) {
+            return Message.EMPTY;
+        }
+        return Message.of("consecutive_5xx", nonZero(check.maxFailures()))
+                .withIf(!check.interval().isZero(), "interval", check.interval())
+                .with("enforcing_consecutive_5xx", check.enforcingConsecutive5xx())
+                .with("max_ejection_percent", check.maxEjectionPercent())
+                .with("base_ejection_time", check.baseEjectionTime());
+    }
+
+    private static @Nullable Long nonZero(long value) {
+        return value == 0 ? null : value;
+    }
+}

@@ -1,0 +1,27 @@
+package dev.praetor.envoy.outbound;
+
+import dev.praetor.envoy.input.Input;
+import dev.praetor.envoy.resource.Reader;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * The services that a transparent proxy may call because intentions allow it.
+ *
+ * @param bound the upstreams that have a listener of their own, and so no virtual IP
+ * @param settings by service name, with defaults under {@link #WILDCARD}
+ */
+record ImplicitUpstreams(Caller caller, Set<String> bound, Map<String, UpstreamSettings> settings) {
+
+    static final String WILDCARD = "*";
+
+    List<ServiceUpstream> read(Reader reader) {
+        UpstreamSettings defaults = Objects.requireNonNull(settings.get(WILDCARD));
+        return reader.get(new Input.IntentionUpstreams(caller.tls().service())).stream()
+                .map(service -> ServiceUpstream.of(
+                        service, service, caller.datacenter(), settings.getOrDefault(service, defaults), caller))
+                .toList();
+    }
+}

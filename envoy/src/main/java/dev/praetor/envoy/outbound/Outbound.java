@@ -1,0 +1,147 @@
+package dev.praetor.envoy.outbound;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.envoy.common.Addresses;
+import dev.praetor.envoy.common.BoundListener;
+import dev.praetor.envoy.common.FixedResource;
+import dev.praetor.envoy.common.ListenerOptions;
+import dev.praetor.envoy.common.MeshTls;
+import dev.praetor.envoy.common.ProxySettings;
+import dev.praetor.envoy.input.Input;
+import dev.praetor.envoy.input.Proxy;
+import dev.praetor.envoy.resource.Manifest;
+import dev.praetor.envoy.resource.Reader;
+import dev.praetor.envoy.resource.ResourceKey;
+import dev.praetor.envoy.resource.ResourceType;
+import dev.praetor.model.catalog.Upstream;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Adds the resources for a sidecar's upstreams to its manifest. A failing upstream does not affect the others. */
+public final class Outbound {
+
+    static final Set<ResourceType> BACKEND_TYPES =
+            Set.of(ResourceType.CLUSTER, ResourceType.ENDPOINTS, ResourceType.ROUTE);
+
+    private static final int DEFAULT_TRANSPARENT_PORT = 15001;
+
+    private final Manifest.Builder manifest;
+    private final Reader reader;
+    private final Caller caller;
+    private final ListenerOptions options;
+
+    private Outbound(Manifest.Builder manifest, Reader reader, Caller caller, ListenerOptions options) {
+        this.manifest = manifest;
+        this.reader = reader;
+        this.caller = caller;
+        this.options = options;
+    }
+
+    public static void add(
+            Manifest.Builder manifest, Reader reader, Proxy proxy, ProxySettings settings, ListenerOptions options) {
+        Caller caller = new Caller(
+                new MeshTls(proxy.service(), settings.sds()), proxy.datacenter(), settings.xdsFetchTimeout());
+        Outbound outbound = new Outbound(manifest, reader, caller, options);
+        Set<String> bound = new HashSet<>();
+        Map<String, UpstreamSettings> unbound = new HashMap<>();
+        for (Upstream upstream : Objects.requireNonNullElse(proxy.config().upstreams(), List.<Upstream>of())) {
+            String id = Names.upstream(upstream);
+            UpstreamSettings upstreamSettings =
+                    UpstreamSettings.of(upstream, warning -> manifest.warn(subject(id) + ": " + warning));
+            if (!upstream.destinationPeer().isEmpty()) {
+                manifest.warn(subject(id) + ": cluster peering is not supported");
+            } else if (upstream.localBindPort() == 0
+                    && upstream.localBindSocketPath().isEmpty()) {
+                unbound.put(id, upstreamSettings);
+            } else {
+                bound.add(id);
+                outbound.addExplicit(id, upstream, upstreamSettings);
+            }
+        }
+        if (!settings.telemetrySocketDirectory().isEmpty()) {
+            bound.add(TelemetryCollector.SERVICE);
+            outbound.addTelemetryCollector(
+                    TelemetryCollector.socketPath(settings.telemetrySocketDirectory(), proxy.id()));
+        }
+        if (proxy.transparent()) {
+            outbound.addTransparent(proxy, Set.copyOf(bound), Map.copyOf(unbound));
+        }
+    }
+
+    static String subject(String upstreamId) {
+        return "upstream " + GoQuote.quote(upstreamId);
+    }
+
+    private void addExplicit(String id, Upstream upstream, UpstreamSettings settings) {
+        String datacenter = upstream.datacenter().isEmpty() ? caller.datacenter() : upstream.datacenter();
+        UpstreamKey destination = upstream.destinationType().equals("prepared_query")
+                ? new QueryUpstream(
+                        id, new Input.QueryInstances(upstream.destinationName(), datacenter), settings, caller)
+                : ServiceUpstream.of(id, upstream.destinationName(), datacenter, settings, caller);
+        manifest.attempt(subject(id), BACKEND_TYPES, () -> manifest.addAll(reader.get(destination)));
+        manifest.attempt(
+                subject(id),
+                Set.of(ResourceType.LISTENER),
+                () -> manifest.add(listener(id, upstream, settings, destination)));
+        if (!settings.balance().isEmpty() && !settings.balance().equals("exact_balance")) {
+            manifest.warn(subject(id) + ": ignoring balance_outbound_connections " + GoQuote.quote(settings.balance())
+                    + "; use \"exact_balance\"");
+        }
+    }
+
+    private ResourceKey listener(String id, Upstream upstream, UpstreamSettings settings, UpstreamKey destination) {
+        if (!settings.listenerJson().isEmpty() && destination.allowsEscapeHatches(reader)) {
+            return FixedResource.parse(ResourceType.LISTENER, "envoy_listener_json", settings.listenerJson());
+        }
+        UpstreamListener body = new UpstreamListener(destination.filter(), options, settings.balance());
+        if (upstream.localBindPort() == 0) {
+            String path = upstream.localBindSocketPath();
+            return new BoundListener(
+                    id + ":" + path, Addresses.pipe(path, socketMode(id, upstream.localBindSocketMode())), body);
+        }
+        String host = upstream.localBindAddress().isEmpty() ? Addresses.LOOPBACK : upstream.localBindAddress();
+        return BoundListener.onPort(id, host, upstream.localBindPort(), body);
+    }
+
+    /** Parses a file mode as Go does: it is octal only with a leading 0 or 0o. */
+    private int socketMode(String id, String text) {
+        try {
+            int mode = text.isEmpty() ? 0 : Integer.decode(text.replaceFirst("^0[oO]", "0"));
+            if (mode >= 0 && mode <= 0777) {
+                return mode;
+            }
+        } catch (NumberFormatException e) {
+            // Reported below, like a number that is out of range.
+        }
+        manifest.warn(subject(id) + ": ignoring the socket mode " + GoQuote.quote(text)
+                + "; use an octal number such as \"0600\"");
+        return 0;
+    }
+
+    private void addTelemetryCollector(String socketPath) {
+        String id = TelemetryCollector.SERVICE;
+        ServiceUpstream collector = TelemetryCollector.upstream(caller);
+        manifest.attempt(subject(id), BACKEND_TYPES, () -> manifest.addAll(reader.get(collector)));
+        manifest.add(new BoundListener(
+                id + ":" + socketPath,
+                Addresses.pipe(socketPath, 0),
+                new UpstreamListener(collector.filter(), options, "")));
+    }
+
+    private void addTransparent(Proxy proxy, Set<String> bound, Map<String, UpstreamSettings> unbound) {
+        Map<String, UpstreamSettings> configured = new HashMap<>(unbound);
+        configured.putIfAbsent(
+                ImplicitUpstreams.WILDCARD,
+                UpstreamSettings.defaults("", proxy.config().meshGateway().mode()));
+        int port = proxy.config().transparentProxy().outboundListenerPort();
+        TransparentProxy transparent = new TransparentProxy(
+                new ImplicitUpstreams(caller, bound, Map.copyOf(configured)),
+                options,
+                port == 0 ? DEFAULT_TRANSPARENT_PORT : port);
+        manifest.attempt("transparent proxy", TransparentProxy.TYPES, () -> manifest.addAll(reader.get(transparent)));
+    }
+}

@@ -1,0 +1,80 @@
+package dev.praetor.envoy.outbound;
+
+import dev.praetor.model.catalog.Upstream;
+import dev.praetor.model.config.entry.PassiveHealthCheck;
+import dev.praetor.model.config.entry.UpstreamConfig;
+import dev.praetor.model.config.entry.UpstreamConfigCodec;
+import dev.praetor.model.config.entry.UpstreamLimits;
+import dev.praetor.model.config.entry.UpstreamLimitsCodec;
+import dev.praetor.model.wire.JsonException;
+import dev.praetor.model.wire.LooseReader;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of an upstream, apart from its destination and local address. Absent values are empty or zero.
+ *
+ * @param balance the value of {@code balance_outbound_connections}
+ */
+record UpstreamSettings(
+        String protocol,
+        Duration connectTimeout,
+        String meshGatewayMode,
+        @Nullable UpstreamLimits limits,
+        @Nullable PassiveHealthCheck passiveHealthCheck,
+        String balance,
+        String listenerJson,
+        String clusterJson) {
+
+    static UpstreamSettings defaults(String protocol, String meshGatewayMode) {
+        return new UpstreamSettings(protocol, Duration.ZERO, meshGatewayMode, null, null, "", "", "");
+    }
+
+    /** Reads an upstream's free-form {@code Config}. A key with an invalid value is reported and ignored. */
+    static UpstreamSettings of(Upstream upstream, Consumer<String> warnings) {
+        Map<String, Object> valid = new HashMap<>();
+        Objects.requireNonNullElse(upstream.config(), Map.<String, Object>of()).forEach((key, value) -> {
+            try {
+                requireNonNegative(read(Collections.singletonMap(key, value)));
+                valid.put(key, value);
+            } catch (JsonException | IllegalArgumentException e) {
+                warnings.accept("ignoring the config key " + key + ": "
+                        + String.valueOf(e.getMessage()).replaceAll("\\s*\n\\* ", " "));
+            }
+        });
+        UpstreamConfig config = read(valid);
+        return new UpstreamSettings(
+                config.protocol().toLowerCase(Locale.ROOT),
+                Duration.ofMillis(config.connectTimeoutMs()),
+                upstream.meshGateway().mode(),
+                config.limits(),
+                config.passiveHealthCheck(),
+                config.balanceOutboundConnections(),
+                config.envoyListenerJson(),
+                config.envoyClusterJson());
+    }
+
+    private static UpstreamConfig read(Map<String, Object> config) {
+        return LooseReader.read(config, UpstreamConfigCodec.INSTANCE).value();
+    }
+
+    private static void requireNonNegative(UpstreamConfig config) {
+        UpstreamLimits limits = Objects.requireNonNullElse(config.limits(), UpstreamLimitsCodec.INSTANCE.zero());
+        for (Integer value : Arrays.asList(
+                config.connectTimeoutMs(),
+                limits.maxConnections(),
+                limits.maxPendingRequests(),
+                limits.maxConcurrentRequests())) {
+            if (value != null && value < 0) {
+                throw new IllegalArgumentException(value + " is negative");
+            }
+        }
+    }
+}

@@ -1,0 +1,287 @@
+package dev.praetor.envoy.outbound;
+
+import static dev.praetor.envoy.resource.ResourceType.CLUSTER;
+import static dev.praetor.envoy.resource.ResourceType.ENDPOINTS;
+import static dev.praetor.envoy.resource.ResourceType.LISTENER;
+import static dev.praetor.envoy.resource.ResourceType.SECRET;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.praetor.envoy.input.Input;
+import dev.praetor.envoy.input.Instance;
+import dev.praetor.envoy.input.LeafCertificate;
+import dev.praetor.envoy.input.TrustBundle;
+import dev.praetor.envoy.resource.Evaluator;
+import dev.praetor.envoy.resource.Manifest;
+import dev.praetor.envoy.resource.Resource;
+import dev.praetor.envoy.resource.ResourceKey;
+import dev.praetor.envoy.resource.ResourceType;
+import dev.praetor.envoy.resource.UnavailableException;
+import dev.praetor.envoy.sidecar.Sidecar;
+import dev.praetor.envoy.testing.ProxyResources;
+import dev.praetor.envoy.testing.Recordings;
+import dev.praetor.envoy.testing.Scenario;
+import dev.praetor.envoy.type.Message;
+import dev.praetor.model.catalog.ServiceAddress;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OutboundTest {
+
+    private static final String DB = "{'DestinationName': 'db', 'LocalBindPort': 1000}";
+    private static final String API = "{'DestinationName': 'api', 'LocalBindPort': 1001}";
+    private static final Input.Instances DB_INSTANCES = new Input.Instances("db", "dc1", "");
+
+    @Test
+    void sharesEverythingButListenerAddressesAmongProxies() {
+        Scenario scenario = scenario(
+                proxy("web1", "web", "'Upstreams': [" + DB + "]"),
+                proxy("web2", "web", "'Upstreams': [" + DB.replace("1000", "2000") + "]"),
+                proxy("shop1", "shop", "'Upstreams': [" + DB + "]"));
+        Evaluator evaluator = scenario.evaluator();
+
+        for (ResourceType type : List.of(CLUSTER, ENDPOINTS)) {
+            assertThat(db(evaluator, "web1", type)).isSameAs(db(evaluator, "web2", type));
+        }
+        assertThat(db(evaluator, "web1", ENDPOINTS)).isSameAs(db(evaluator, "shop1", ENDPOINTS));
+        assertThat(db(evaluator, "web1", CLUSTER)).isNotEqualTo(db(evaluator, "shop1", CLUSTER));
+        Resource listener = db(evaluator, "web2", LISTENER);
+        assertThat(listener.parts().getLast())
+                .isSameAs(db(evaluator, "shop1", LISTENER).parts().getLast());
+        ResourceKey key = evaluator
+                .get(new Sidecar(Scenario.NODE, "web2"))
+                .resources(LISTENER)
+                .get(listener.name());
+        assertThat(listener.version())
+                .isEqualTo(Resource.of(key, listener.decode()).version());
+    }
+
+    @Test
+    void listsResourcesWithoutCertificatesOrInstances() {
+        Scenario scenario = scenario(proxy("web", "web", "'Upstreams': [" + DB + "]"));
+        Manifest expected = new ProxyResources(scenario, "web").manifest();
+        scenario.override(new Input.Leaf("web"), () -> null).override(DB_INSTANCES, () -> null);
+        ProxyResources web = new ProxyResources(scenario, "web");
+
+        assertThat(web.manifest()).isEqualTo(expected);
+        assertThatThrownBy(() -> web.resource(CLUSTER, "db")).hasMessage("waiting for the leaf certificate of \"web\"");
+    }
+
+    @Test
+    void isolatesAnUpstreamWithInvalidJson() {
+        String broken =
+                "{'DestinationName': 'db', 'LocalBindPort': 1000, 'Config': {'envoy_cluster_json': '{\\'nme\\': 1}'}}";
+        ProxyResources web =
+                new ProxyResources(scenario(proxy("web", "web", "'Upstreams': [" + broken + "," + API + "]")), "web");
+
+        assertThat(web.problems())
+                .containsExactly("upstream \"db\": invalid envoy_cluster_json: unknown field \"nme\" in"
+                        + " envoy.config.cluster.v3.Cluster");
+        assertThat(web.manifest().incomplete()).contains(CLUSTER).doesNotContain(LISTENER);
+        assertThat(web.tree(CLUSTER, "api").string("type")).isEqualTo("EDS");
+    }
+
+    @Test
+    void ignoresOnlyTheInvalidSettings() {
+        String upstream =
+                "{'DestinationName': 'db', 'LocalBindSocketPath': '/db', 'LocalBindSocketMode': 'rw', 'Config':"
+                        + " {'connect_timeout_ms': 'soon', 'limits': {'max_connections': -1}, 'passive_health_check':"
+                        + " {'max_failures': '3'}}}";
+        ProxyResources web = new ProxyResources(
+                scenario(proxy(
+                        "web",
+                        "web",
+                        "'Config': {'local_connect_timeout_ms': 'x', 'MAX_inbound_connections': '7'}, 'Upstreams': ["
+                                + upstream + "]")),
+                "web");
+
+        assertThat(web.problems()).hasSize(4);
+        assertThat(String.join("\n", web.problems()))
+                .contains("local_connect_timeout_ms", "key connect_timeout_ms", "-1 is negative", "\"rw\"");
+        assertThat(web.tree(CLUSTER, "db").get("outlier_detection.consecutive_5xx"))
+                .isEqualTo(3L);
+        assertThat(web.tree(CLUSTER, "local_app").messages("circuit_breakers.thresholds"))
+                .containsExactly(Message.of("max_connections", 7L));
+    }
+
+    @Test
+    void reportsHealthAndWeightsAndSkipsHostNames() {
+        Scenario scenario = scenario(proxy("web", "web", "'Upstreams': [" + DB + "]"))
+                .override(
+                        DB_INSTANCES,
+                        () -> List.of(
+                                instance("dc1", "10.0.0.1", Instance.Health.PASSING, 500),
+                                instance("dc1", "10.0.0.2", Instance.Health.WARNING, 2),
+                                instance("dc1", "10.0.0.3", Instance.Health.WARNING, 0),
+                                instance("dc1", "10.0.0.4", Instance.Health.CRITICAL, 1),
+                                instance("dc1", "db.localhost", Instance.Health.PASSING, 1)));
+
+        assertThat(hosts(scenario))
+                .containsExactly(
+                        "10.0.0.1:1 HEALTHY 128",
+                        "10.0.0.2:1 HEALTHY 2",
+                        "10.0.0.3:1 UNHEALTHY 1",
+                        "10.0.0.4:1 UNHEALTHY 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "none, PASSING, 10.2.0.1:2 HEALTHY 1",
+        "local, PASSING, 10.1.0.9:1 HEALTHY 1",
+        "remote, PASSING, 10.2.0.9:2 HEALTHY 1",
+        "remote, CRITICAL, 10.2.0.9:2 UNHEALTHY 1"
+    })
+    void reachesAnotherDatacenterAsTheGatewayModeSays(String mode, Instance.Health health, String expected) {
+        String upstream =
+                "{'DestinationName': 'db', 'Datacenter': 'dc2', 'LocalBindPort': 1000, 'MeshGateway': {'Mode': '" + mode
+                        + "'}}";
+        Scenario scenario = scenario(proxy("web", "web", "'Upstreams': [" + upstream + "]"))
+                .override(new Input.Instances("db", "dc2", ""), () -> List.of(instance("dc2", "10.2.0.1", health, 1)))
+                .override(
+                        new Input.MeshGateways("dc1"),
+                        () -> List.of(instance("dc1", "10.1.0.9", Instance.Health.PASSING, 1)))
+                .override(
+                        new Input.MeshGateways("dc2"),
+                        () -> List.of(instance("dc2", "10.2.0.9", Instance.Health.PASSING, 1)));
+
+        assertThat(hosts(scenario)).containsExactly(expected);
+    }
+
+    @Test
+    void renewsCertificatesWithoutChangingClustersWhenSdsIsOn() {
+        Scenario scenario = scenario(proxy("web", "web", "'Config': {'praetor_sds': true}, 'Upstreams': [" + DB + "]"));
+        Resource before = new ProxyResources(scenario, "web").resource(CLUSTER, "db");
+        scenario.override(new Input.Leaf("web"), () -> new LeafCertificate("new leaf", "key"))
+                .override(
+                        new Input.Roots(),
+                        () -> TrustBundle.of(Recordings.TRUST_DOMAIN, List.of("old root", "new root")));
+        ProxyResources web = new ProxyResources(scenario, "web");
+
+        assertThat(web.resource(CLUSTER, "db")).isEqualTo(before);
+        assertThat(web.tree(SECRET, "praetor-leaf").string("tls_certificate.certificate_chain.inline_string"))
+                .isEqualTo("new leaf\n");
+        assertThat(web.tree(SECRET, "praetor-roots").string("validation_context.trusted_ca.inline_string"))
+                .isEqualTo("old root\nnew root\n");
+    }
+
+    @Test
+    void givesAReusedAddressToTheNewestInstance() {
+        String direct = "'TransparentProxy': {'DialedDirectly': true}";
+        for (List<String> order : List.of(List.of("api", "db"), List.of("db", "api"))) {
+            Scenario scenario = scenario(
+                    proxy("old", order.get(0), direct),
+                    proxy("new", order.get(1), direct),
+                    proxy("web", "web", "'Mode': 'transparent'"));
+
+            assertThat(capturedClusters(new ProxyResources(scenario, "web")).stream()
+                            .filter(name -> name.startsWith("passthrough~")))
+                    .containsExactly("passthrough~" + order.get(1));
+        }
+    }
+
+    @Test
+    void keepsTheTransparentListenerValidWhenDestinationsOverlap() {
+        String destination =
+                "{'config': {'Kind': 'service-defaults', 'Name': '%s', 'Destination': {'Addresses': ['192.0.2.1'],"
+                        + " 'Port': 25}}}";
+        ProxyResources web = new ProxyResources(
+                scenario(
+                        destination.formatted("a"),
+                        destination.formatted("b"),
+                        proxy("web", "web", "'Mode': 'transparent'")),
+                "web");
+
+        assertThat(capturedClusters(web)).containsExactly("destination", "a", "b");
+        assertThat(web.problems()).singleElement().asString().contains("both have the address 192.0.2.1");
+    }
+
+    @Test
+    void holdsTheTransparentListenerForALoadingUpstreamButNotForAFailedOne() {
+        Scenario scenario =
+                scenario(proxy("api", "api", ""), proxy("db", "db", ""), proxy("web", "web", "'Mode': 'transparent'"));
+        scenario.override(DB_INSTANCES, () -> null);
+        assertThatThrownBy(() -> capturedClusters(new ProxyResources(scenario, "web")))
+                .hasMessageStartingWith("waiting for");
+
+        scenario.override(DB_INSTANCES, () -> {
+            throw UnavailableException.failed("Permission denied");
+        });
+        ProxyResources web = new ProxyResources(scenario, "web");
+        assertThat(capturedClusters(web)).containsExactly("api");
+        assertThat(web.problems()).containsExactly("upstream \"db\": Permission denied");
+    }
+
+    @Test
+    void namesTheRoutesThatListenersRequest() {
+        assertThat(new ProxyResources(Scenario.load("router"), "web-sidecar-proxy")
+                        .resource(LISTENER, "backend")
+                        .children())
+                .containsExactly("backend");
+        assertThat(new ProxyResources(Scenario.load("transparent-l7"), "web-sidecar-proxy")
+                        .resource(LISTENER, "outbound")
+                        .children())
+                .containsExactly("backend");
+    }
+
+    @Test
+    void reportsPeeredUpstreams() {
+        String upstream = "{'DestinationName': 'db', 'DestinationPeer': 'east', 'LocalBindPort': 1000}";
+        ProxyResources web =
+                new ProxyResources(scenario(proxy("web", "web", "'Upstreams': [" + upstream + "]")), "web");
+
+        assertThat(web.problems()).containsExactly("upstream \"db?peer=east\": cluster peering is not supported");
+        assertThat(web.manifest().resources(ENDPOINTS)).isEmpty();
+    }
+
+    private static Scenario scenario(String... steps) {
+        return Scenario.ofSteps(String.join(",", steps).replace('\'', '"'));
+    }
+
+    private static String proxy(String id, String service, String fields) {
+        return "{'service': {'Kind': 'connect-proxy', 'Name': '" + id
+                + "', 'Port': 21000, 'Proxy': {'DestinationServiceName': '" + service + "', 'LocalServicePort': 80"
+                + (fields.isEmpty() ? "" : ", " + fields) + "}}}";
+    }
+
+    /** Returns an instance whose port is 1 on the LAN and 2 on the WAN. */
+    private static Instance instance(String datacenter, String address, Instance.Health health, int weight) {
+        return new Instance(
+                "db",
+                datacenter,
+                new ServiceAddress(address, 1),
+                new ServiceAddress(address, 2),
+                health,
+                weight,
+                false,
+                List.of(),
+                1);
+    }
+
+    private static Resource db(Evaluator evaluator, String proxyId, ResourceType type) {
+        return evaluator.get(evaluator.get(new Sidecar(Scenario.NODE, proxyId)).resources(type).values().stream()
+                .filter(key -> key.name().startsWith("db"))
+                .findFirst()
+                .orElseThrow());
+    }
+
+    private static List<String> hosts(Scenario scenario) {
+        return new ProxyResources(scenario, "web")
+                .tree(ENDPOINTS, "").messages("endpoints").getFirst().messages("lb_endpoints").stream()
+                        .map(host -> host.string("endpoint.address.socket_address.address") + ":"
+                                + host.get("endpoint.address.socket_address.port_value") + " "
+                                + host.string("health_status") + " " + host.get("load_balancing_weight"))
+                        .toList();
+    }
+
+    /** Returns the first label of each filter chain's cluster. */
+    private static List<String> capturedClusters(ProxyResources proxy) {
+        return proxy.tree(LISTENER, "outbound_listener").messages("filter_chains").stream()
+                .map(chain -> chain.messages("filters")
+                        .getFirst()
+                        .string("typed_config.cluster")
+                        .replaceFirst("\\..*", ""))
+                .toList();
+    }
+}
