@@ -47,17 +47,16 @@ public final class Outbound {
                 new MeshTls(proxy.service(), settings.sds()), proxy.datacenter(), settings.xdsFetchTimeout());
         Outbound outbound = new Outbound(manifest, reader, caller, options);
         Set<String> bound = new HashSet<>();
-        Map<String, UpstreamSettings> unbound = new HashMap<>();
+        Map<String, UpstreamSettings> configured = new HashMap<>();
         for (Upstream upstream : Objects.requireNonNullElse(proxy.config().upstreams(), List.<Upstream>of())) {
             String id = Names.upstream(upstream);
             UpstreamSettings upstreamSettings =
                     UpstreamSettings.of(upstream, warning -> manifest.warn(subject(id) + ": " + warning));
+            configured.put(id, upstreamSettings);
             if (!upstream.destinationPeer().isEmpty()) {
                 manifest.warn(subject(id) + ": cluster peering is not supported");
-            } else if (upstream.localBindPort() == 0
-                    && upstream.localBindSocketPath().isEmpty()) {
-                unbound.put(id, upstreamSettings);
-            } else {
+            } else if (upstream.localBindPort() != 0
+                    || !upstream.localBindSocketPath().isEmpty()) {
                 bound.add(id);
                 outbound.addExplicit(id, upstream, upstreamSettings);
             }
@@ -68,7 +67,7 @@ public final class Outbound {
                     TelemetryCollector.socketPath(settings.telemetrySocketDirectory(), proxy.id()));
         }
         if (proxy.transparent()) {
-            outbound.addTransparent(proxy, Set.copyOf(bound), Map.copyOf(unbound));
+            outbound.addTransparent(proxy, Set.copyOf(bound), configured);
         }
     }
 
@@ -132,8 +131,8 @@ public final class Outbound {
                 new UpstreamListener(collector.filter(), options, "")));
     }
 
-    private void addTransparent(Proxy proxy, Set<String> bound, Map<String, UpstreamSettings> unbound) {
-        Map<String, UpstreamSettings> configured = new HashMap<>(unbound);
+    private void addTransparent(Proxy proxy, Set<String> bound, Map<String, UpstreamSettings> byId) {
+        Map<String, UpstreamSettings> configured = new HashMap<>(byId);
         configured.putIfAbsent(
                 ImplicitUpstreams.WILDCARD,
                 UpstreamSettings.defaults("", proxy.config().meshGateway().mode()));

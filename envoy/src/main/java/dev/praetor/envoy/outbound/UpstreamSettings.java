@@ -45,8 +45,7 @@ record UpstreamSettings(
                 requireNonNegative(read(Collections.singletonMap(key, value)));
                 valid.put(key, value);
             } catch (JsonException | IllegalArgumentException e) {
-                warnings.accept("ignoring the config key " + key + ": "
-                        + String.valueOf(e.getMessage()).replaceAll("\\s*\n\\* ", " "));
+                warnings.accept("ignoring the config key " + key + ": " + reason(key, e));
             }
         });
         UpstreamConfig config = read(valid);
@@ -59,6 +58,13 @@ record UpstreamSettings(
                 config.balanceOutboundConnections(),
                 config.envoyListenerJson(),
                 config.envoyClusterJson());
+    }
+
+    /** The decoder's message shows the value, and an escape hatch may contain a private key. */
+    private static String reason(String key, RuntimeException e) {
+        return key.toLowerCase(Locale.ROOT).endsWith("json")
+                ? "expected a string"
+                : String.valueOf(e.getMessage()).replaceAll("\\s*\n\\* ", " ");
     }
 
     private static UpstreamConfig read(Map<String, Object> config) {

@@ -235,6 +235,43 @@ class OutboundTest {
         assertThat(web.manifest().resources(ENDPOINTS)).isEmpty();
     }
 
+    @Test
+    void failsOverPastAPeer() {
+        String resolver =
+                "{'config': {'Kind': 'service-resolver', 'Name': 'db', 'Failover': {'*': {'Targets': [{'Peer':"
+                        + " 'east'}, {'Service': 'spare'}]}}}}";
+        ProxyResources web =
+                new ProxyResources(scenario(resolver, proxy("web", "web", "'Upstreams': [" + DB + "]")), "web");
+
+        assertThat(web.tree(CLUSTER, "failover-target~1~db").string("type")).isEqualTo("STATIC");
+        assertThat(web.tree(CLUSTER, "failover-target~2~db").string("transport_socket.typed_config.sni"))
+                .startsWith("spare.");
+        assertThat(web.problems()).singleElement().asString().contains("\"east\" gets no traffic");
+    }
+
+    @Test
+    void keepsAMalformedEscapeHatchOutOfWarnings() {
+        String upstream =
+                "{'DestinationName': 'db', 'LocalBindPort': 1000, 'Config': {'envoy_cluster_json': {'private_key':"
+                        + " 'SECRET'}}}";
+
+        assertThat(new ProxyResources(scenario(proxy("web", "web", "'Upstreams': [" + upstream + "]")), "web")
+                        .problems())
+                .containsExactly("upstream \"db\": ignoring the config key envoy_cluster_json: expected a string");
+    }
+
+    @Test
+    void servesAnEscapeHatchClusterItsEndpoints() {
+        String upstream =
+                "{'DestinationName': 'db', 'LocalBindPort': 1000, 'Config': {'envoy_cluster_json': '{\\'name\\':"
+                        + " \\'mine\\', \\'type\\': \\'EDS\\'}'}}";
+        ProxyResources web =
+                new ProxyResources(scenario(proxy("web", "web", "'Upstreams': [" + upstream + "]")), "web");
+
+        assertThat(web.resource(CLUSTER, "mine").children()).containsExactly("mine");
+        assertThat(web.manifest().resources(ENDPOINTS)).containsOnlyKeys("mine");
+    }
+
     private static Scenario scenario(String... steps) {
         return Scenario.ofSteps(String.join(",", steps).replace('\'', '"'));
     }
