@@ -1,8 +1,8 @@
 package dev.praetor.grpc.proto;
 
-import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.invoke.VarHandle;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
@@ -11,12 +11,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and decodes a record as its {@link FieldTable} declares. It reaches the components through method handles,
- * because a lambda for each accessor would load a class for each field. Immutable.
+ * Encodes and decodes a record as its {@link FieldTable} declares. It reads the components through var handles, because
+ * the JVM would generate a class for each field if they were lambdas or method handles. Immutable.
  */
 final class RecordCodec {
-
-    private static final MethodType GETTER = MethodType.methodType(Object.class, Object.class);
 
     /**
      * A field bound to its component.
@@ -26,7 +24,7 @@ final class RecordCodec {
     private record Binding(
             Field field,
             int component,
-            @Nullable MethodHandle getter,
+            @Nullable VarHandle getter,
             @Nullable Object constant) {}
 
     private final Binding[] bindings;
@@ -86,9 +84,9 @@ final class RecordCodec {
                 ? MethodType.methodType(field.javaType()).wrap().returnType()
                 : field.javaType();
         int index = indexOf(type, components, row.component(), held);
-        MethodHandle getter = MethodHandles.privateLookupIn(type, MethodHandles.lookup())
-                .findGetter(type, components[index].getName(), held);
-        return new Binding(field, index, getter.asType(GETTER), null);
+        VarHandle getter = MethodHandles.privateLookupIn(type, MethodHandles.lookup())
+                .findVarHandle(type, components[index].getName(), held);
+        return new Binding(field, index, getter, null);
     }
 
     private static int indexOf(Class<?> type, RecordComponent[] components, String name, Class<?> held) {
@@ -106,7 +104,7 @@ final class RecordCodec {
 
     void write(MessageWriter out, Object record) {
         for (Binding binding : bindings) {
-            MethodHandle getter = binding.getter();
+            VarHandle getter = binding.getter();
             Object value = getter == null ? binding.constant() : get(getter, record);
             if (value != null) {
                 binding.field().write(out, value);
@@ -114,14 +112,19 @@ final class RecordCodec {
         }
     }
 
-    private static @Nullable Object get(MethodHandle getter, Object record) {
-        try {
-            return (Object) getter.invokeExact(record);
-        } catch (RuntimeException | Error unchecked) {
-            throw unchecked;
-        } catch (Throwable impossible) {
-            throw new IllegalStateException("a field access threw a checked exception", impossible);
+    /** Each cast selects a call that matches the component's type, so the JVM needs no adapter. */
+    private static @Nullable Object get(VarHandle getter, Object record) {
+        Class<?> type = getter.varType();
+        if (!type.isPrimitive()) {
+            return (Object) getter.get(record);
         }
+        if (type == int.class) {
+            return (int) getter.get(record);
+        }
+        if (type == long.class) {
+            return (long) getter.get(record);
+        }
+        return type == boolean.class ? (Object) (boolean) getter.get(record) : (Object) (double) getter.get(record);
     }
 
     /** The fields of a message that is being decoded. Further occurrences of the message are merged into it. */
