@@ -7,7 +7,12 @@ import static dev.praetor.model.acl.rule.Resource.MESH;
 import static dev.praetor.model.acl.rule.Resource.SERVICE;
 import static dev.praetor.protocol.PermissionRule.check;
 import static dev.praetor.protocol.PermissionRule.filter;
+import static dev.praetor.protocol.PermissionRule.require;
 
+import dev.praetor.model.central.ServiceConfigRequest;
+import dev.praetor.model.central.ServiceConfigRequestCodec;
+import dev.praetor.model.central.ServiceConfigResponse;
+import dev.praetor.model.central.ServiceConfigResponseCodec;
 import dev.praetor.model.config.ConfigEntryDeleteResponse;
 import dev.praetor.model.config.ConfigEntryDeleteResponseCodec;
 import dev.praetor.model.config.ConfigEntryListAllRequest;
@@ -24,6 +29,7 @@ import dev.praetor.model.config.IndexedConfigEntriesCodec;
 import dev.praetor.model.config.IndexedGenericConfigEntries;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.wire.Codecs;
+import dev.praetor.model.wire.NestedCodec;
 
 /** The config entry RPC methods (wire-rpc.md section 5). */
 public final class ConfigMethods {
@@ -86,6 +92,22 @@ public final class ConfigMethods {
             Routing.read(),
             ConfigEntryListAllRequestCodec.INSTANCE,
             EntryResponseCodecs.SEVERAL_KINDS);
+
+    /** Resolves the central configuration of a proxy or gateway. */
+    public static final Method<ServiceConfigRequest, ServiceConfigResponse> RESOLVE_SERVICE_CONFIG = new Method<>(
+            "ConfigEntry.ResolveServiceConfig",
+            Feature.MESH,
+            PermissionRules.of(require(SERVICE, READ, ServiceConfigRequest::name)),
+            RateClass.READ,
+            MethodMetrics.NONE.withTimer("config_entry.resolve_service_config"),
+            Routing.read(),
+            ServiceConfigRequestCodec.INSTANCE,
+            new NestedCodec<>(
+                    ServiceConfigResponseCodec.ZERO,
+                    ServiceConfigResponseCodec.INSTANCE.goType(),
+                    ServiceConfigResponseCodec.INSTANCE::writeJson,
+                    ServiceConfigResponseCodec.INSTANCE::writeMsgpack,
+                    ServiceConfigResponseCodec.INSTANCE::readMsgpack));
 
     private ConfigMethods() {}
 

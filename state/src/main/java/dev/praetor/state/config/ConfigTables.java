@@ -1,6 +1,7 @@
 package dev.praetor.state.config;
 
 import dev.praetor.model.config.ConfigEntrySnapshotFormat;
+import dev.praetor.model.config.EntryLookup;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.state.table.Change;
@@ -8,6 +9,7 @@ import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.Scope;
+import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
 import java.util.function.Consumer;
 
@@ -24,6 +26,11 @@ public final class ConfigTables {
             .touching(ConfigTables::interests);
 
     private ConfigTables() {}
+
+    /** Returns a lookup of the local entries. */
+    public static EntryLookup lookup(StateReader state) {
+        return (kind, name) -> state.table(ENTRIES).rows().get(key(Scope.LOCAL, kind, name));
+    }
 
     static byte[] key(Scope scope, String kind, String name) {
         return new KeyBuilder(scope).text(kind).name(name).build();

@@ -1,5 +1,6 @@
 package dev.praetor.state.config;
 
+import dev.praetor.model.config.EntryLookup;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ProxyConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
@@ -10,9 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A view of the config entries with one pending write or delete applied. */
-final class Entries {
-
-    private static final String TCP = "tcp";
+final class Entries implements EntryLookup {
 
     private final StateReader state;
     private final ConfigEntry changed;
@@ -25,6 +24,11 @@ final class Entries {
         this.state = state;
         this.changed = changed;
         this.removed = removed;
+    }
+
+    @Override
+    public @Nullable ConfigEntry find(String kind, String name) {
+        return get(ConfigEntry.class, kind, name);
     }
 
     /** An entry; {@code null} when there is none of that type and name. */
@@ -60,23 +64,5 @@ final class Entries {
 
     private boolean isChanged(String kind, String name) {
         return changed.kind().equals(kind) && changed.name().equalsIgnoreCase(name);
-    }
-
-    /**
-     * Returns a service's protocol from its service defaults if it has any, otherwise from the proxy defaults. Defaults
-     * to TCP.
-     */
-    String protocol(String service) {
-        ServiceConfigEntry own = get(ServiceConfigEntry.class, ServiceConfigEntry.KIND, service);
-        if (own != null) {
-            return own.protocol().isEmpty() ? TCP : own.protocol();
-        }
-        ProxyConfigEntry proxies = get(ProxyConfigEntry.class, ProxyConfigEntry.KIND, "global");
-        return proxies != null
-                        && proxies.config() != null
-                        && proxies.config().get("protocol") instanceof String protocol
-                        && !protocol.isEmpty()
-                ? protocol
-                : TCP;
     }
 }

@@ -29,6 +29,10 @@ final class EntryChecks {
      * @param present the entry being replaced; {@code null} for a new entry
      */
     static void requireFit(StateReader state, ConfigEntry entry, @Nullable ConfigEntry present) {
+        requireFit(state, entry, present, ChainChecks.forSingleWrite());
+    }
+
+    static void requireFit(StateReader state, ConfigEntry entry, @Nullable ConfigEntry present, ChainChecks chains) {
         Entries entries = new Entries(state, entry, false);
         switch (entry) {
             case ServiceConfigEntry service ->
@@ -48,7 +52,7 @@ final class EntryChecks {
             case ServiceIntentionsConfigEntry intentions -> requireProviders(entries, intentions);
             default -> {}
         }
-        ServiceGraph.require(entries, entry, false);
+        ServiceGraph.require(entries, chains, entry, false);
     }
 
     static void requireUnused(StateReader state, ConfigEntry entry) {
@@ -63,7 +67,7 @@ final class EntryChecks {
                 }
             }
         }
-        ServiceGraph.require(entries, entry, true);
+        ServiceGraph.require(entries, ChainChecks.forSingleWrite(), entry, true);
     }
 
     /** Permissive mode has to be allowed when it is switched on, not while it stays on. */

@@ -1,6 +1,7 @@
 package dev.praetor.state.config;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.model.chain.ChainCompiler;
 import dev.praetor.model.config.Protocols;
 import dev.praetor.model.config.ServiceLinks;
 import dev.praetor.model.config.chain.ServiceResolverConfigEntry;
@@ -30,19 +31,21 @@ final class ServiceGraph {
     private static final String ALL = "*";
 
     private final Entries entries;
+    private final ChainChecks checks;
     private final Set<String> services = new TreeSet<>();
     private final List<IngressGatewayConfigEntry> gateways = new ArrayList<>();
     private final List<ServiceIntentionsConfigEntry> intentions = new ArrayList<>();
 
-    private ServiceGraph(Entries entries) {
+    private ServiceGraph(Entries entries, ChainChecks checks) {
+        this.checks = checks;
         this.entries = entries;
     }
 
     /**
      * @param removed whether the change is a delete
      */
-    static void require(Entries entries, ConfigEntry changed, boolean removed) {
-        ServiceGraph graph = new ServiceGraph(entries);
+    static void require(Entries entries, ChainChecks checks, ConfigEntry changed, boolean removed) {
+        ServiceGraph graph = new ServiceGraph(entries, checks);
         switch (changed) {
             case ServiceIntentionsConfigEntry written when !removed -> graph.intentions.add(written);
             case IngressGatewayConfigEntry written when !removed -> graph.gateways.add(written);
@@ -91,15 +94,15 @@ final class ServiceGraph {
     private void check(boolean newGateway) {
         gateways.forEach(gateway -> services.addAll(ServiceLinks.of(gateway)));
         intentions.stream().filter(ServiceGraph::hasL7Permissions).forEach(entry -> services.add(entry.name()));
-        Map<String, ChainCheck.Chain> chains = new HashMap<>();
-        services.forEach(service -> chains.put(service, ChainCheck.follow(entries, service)));
+        Map<String, ChainCompiler.Summary> chains = new HashMap<>();
+        services.forEach(service -> chains.put(service, checks.require(entries, service)));
         for (IngressGatewayConfigEntry gateway : gateways) {
             if (gateway.listeners() != null) {
                 gateway.listeners().forEach(listener -> requireProtocol(listener, chains, newGateway));
             }
         }
         for (ServiceIntentionsConfigEntry entry : intentions) {
-            ChainCheck.Chain chain = chains.get(entry.name());
+            ChainCompiler.Summary chain = chains.get(entry.name());
             if (hasL7Permissions(entry) && chain != null && !Protocols.isHttp(chain.protocol())) {
                 throw new CommandRejectedException("service " + GoQuote.quote(entry.name()) + " has protocol "
                         + GoQuote.quote(chain.protocol())
@@ -118,16 +121,16 @@ final class ServiceGraph {
 
     /** An existing TCP listener may keep a service whose protocol changes later. */
     private static void requireProtocol(
-            IngressListener listener, Map<String, ChainCheck.Chain> chains, boolean newGateway) {
+            IngressListener listener, Map<String, ChainCompiler.Summary> chains, boolean newGateway) {
         if (listener.services() == null) {
             return;
         }
         for (IngressService service : listener.services()) {
-            ChainCheck.Chain chain = chains.get(service.name());
+            ChainCompiler.Summary chain = chains.get(service.name());
             if (chain == null || chain.protocol().equals(listener.protocol())) {
                 continue;
             }
-            if (newGateway || !listener.protocol().equals("tcp") || chain.divides()) {
+            if (newGateway || !listener.protocol().equals("tcp") || chain.routes()) {
                 throw new CommandRejectedException("service " + GoQuote.quote(service.name()) + " has protocol "
                         + GoQuote.quote(chain.protocol()) + ", which does not match defined listener protocol "
                         + GoQuote.quote(listener.protocol()));

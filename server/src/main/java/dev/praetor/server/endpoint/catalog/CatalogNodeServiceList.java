@@ -6,6 +6,7 @@ import dev.praetor.model.catalog.IndexedNodeServiceList;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceList;
 import dev.praetor.model.catalog.NodeServiceSelectors;
+import dev.praetor.model.central.CentralMerge;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.removal.PendingRemoval;
 import dev.praetor.model.request.NodeSpecificRequest;
@@ -14,6 +15,7 @@ import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
+import dev.praetor.server.endpoint.CentralReads;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.StoredPermissions;
@@ -47,12 +49,13 @@ public final class CatalogNodeServiceList implements ServiceMethod<NodeSpecificR
         if (request.node().isEmpty()) {
             return Reply.failed(new RpcException("Must provide node"));
         }
+        Read<NodeServiceList, NodeServiceList, IndexedNodeServiceList> read = Read.row(
+                        new ListNodeServices(Scope.ofPeer(request.peerName()), request.node()),
+                        new Matching(Filters.expression(request.options(), NodeServiceSelectors.ALL)),
+                        IndexedNodeServiceList::new)
+                .seenBy(permissions, AclFilters.NODE_SERVICE_LIST);
         Reply<RpcResponse<IndexedNodeServiceList>> services = watches.read(
-                Read.row(
-                                new ListNodeServices(Scope.ofPeer(request.peerName()), request.node()),
-                                new Matching(Filters.expression(request.options(), NodeServiceSelectors.ALL)),
-                                IndexedNodeServiceList::new)
-                        .seenBy(permissions, AclFilters.NODE_SERVICE_LIST),
+                CentralReads.mergeIf(request.mergeCentralConfig(), read, CentralMerge.NODE_SERVICES),
                 request.options());
         return request.peerName().isEmpty()
                         && new StoredPermissions(permissions, proposals.state()).allowsNodeWrite(request.node())

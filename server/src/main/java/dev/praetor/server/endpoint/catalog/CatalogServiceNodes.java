@@ -6,6 +6,7 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.IndexedServiceNodes;
 import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.catalog.ServiceNodeSelectors;
+import dev.praetor.model.central.CentralMerge;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.protocol.RpcException;
@@ -13,6 +14,7 @@ import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
+import dev.praetor.server.endpoint.CentralReads;
 import dev.praetor.server.endpoint.DistanceSorter;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.endpoint.ServiceFilter;
@@ -70,18 +72,17 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
                             .allowedBy(permissions),
                     request.options());
         }
+        Read<List<ServiceNode>, List<ServiceNode>, IndexedServiceNodes> read = Read.listing(
+                        new ListServiceInstances(
+                                Scope.ofPeer(request.peerName()), request.serviceName(), request.connect()),
+                        new Matching(
+                                ServiceFilter.of(request),
+                                Filters.expression(request.options(), ServiceNodeSelectors.ALL)),
+                        IndexedServiceNodes::new)
+                .seenBy(permissions, AclFilters.INSTANCES);
         return nearest.nearestFirst(
                 watches.read(
-                        Read.listing(
-                                        new ListServiceInstances(
-                                                Scope.ofPeer(request.peerName()),
-                                                request.serviceName(),
-                                                request.connect()),
-                                        new Matching(
-                                                ServiceFilter.of(request),
-                                                Filters.expression(request.options(), ServiceNodeSelectors.ALL)),
-                                        IndexedServiceNodes::new)
-                                .seenBy(permissions, AclFilters.INSTANCES),
+                        CentralReads.mergeIf(request.mergeCentralConfig(), read, CentralMerge.SERVICE_NODES),
                         request.options()),
                 request.source(),
                 ROWS);

@@ -20,6 +20,7 @@ public final class ConfigModule implements ServerModule {
         registry.method(ConfigMethods.GET, new ConfigEntryGet(watches));
         registry.method(ConfigMethods.LIST, new ConfigEntryList(watches));
         registry.method(ConfigMethods.LIST_ALL, new ConfigEntryListAll(watches));
+        registry.method(ConfigMethods.RESOLVE_SERVICE_CONFIG, new ConfigEntryResolveServiceConfig(watches, proposals));
         if (context.isPrimaryDatacenter()) {
             registry.leaderTask(
                     "config_entry_bootstrap",

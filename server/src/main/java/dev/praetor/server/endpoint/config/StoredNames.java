@@ -53,6 +53,25 @@ public final class StoredNames {
         if (permissions.authorizer().allowsAll(Resource.SERVICE, Access.READ)) {
             return true;
         }
+        return mayReadLinked(permissions, service, state)
+                && allowsRegistered(permissions, Resource.SERVICE, Access.READ, service, state);
+    }
+
+    /**
+     * Requires read permission on the entries that a service name reaches. The error gives the requested name, which the
+     * caller already knows.
+     */
+    static void requireRead(Permissions permissions, String service, StateSnapshot state) {
+        ConfigEntry router = new GetConfigEntry(EntryKind.SERVICE_ROUTER.text(), service)
+                .run(state)
+                .value();
+        if (!mayReadLinked(permissions, service, state)
+                || (router != null && !permissions.allows(Resource.SERVICE, Access.READ, router.name()))) {
+            throw permissions.denied(Resource.SERVICE, Access.READ, service);
+        }
+    }
+
+    private static boolean mayReadLinked(Permissions permissions, String service, StateSnapshot state) {
         for (EntryKind kind : LINKED) {
             ConfigEntry stored =
                     new GetConfigEntry(kind.text(), service).run(state).value();
@@ -60,7 +79,7 @@ public final class StoredNames {
                 return false;
             }
         }
-        return allowsRegistered(permissions, Resource.SERVICE, Access.READ, service, state);
+        return true;
     }
 
     private static boolean allowsRegistered(

@@ -6,6 +6,7 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.CheckServiceNodeSelectors;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.central.CentralMerge;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.protocol.RpcException;
@@ -13,6 +14,7 @@ import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
+import dev.praetor.server.endpoint.CentralReads;
 import dev.praetor.server.endpoint.DistanceSorter;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.endpoint.ServiceFilter;
@@ -60,16 +62,15 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
                             .allowedBy(permissions),
                     request.options());
         }
+        Read<List<CheckServiceNode>, List<CheckServiceNode>, IndexedCheckServiceNodes> read = Read.listing(
+                        new ListCheckServiceNodes(
+                                Scope.ofPeer(request.peerName()), request.serviceName(), request.connect()),
+                        matching,
+                        IndexedCheckServiceNodes::new)
+                .seenBy(permissions, AclFilters.HEALTHY_INSTANCES);
         return nearest.nearestFirst(
                 watches.read(
-                        Read.listing(
-                                        new ListCheckServiceNodes(
-                                                Scope.ofPeer(request.peerName()),
-                                                request.serviceName(),
-                                                request.connect()),
-                                        matching,
-                                        IndexedCheckServiceNodes::new)
-                                .seenBy(permissions, AclFilters.HEALTHY_INSTANCES),
+                        CentralReads.mergeIf(request.mergeCentralConfig(), read, CentralMerge.CHECK_SERVICE_NODES),
                         request.options()),
                 request.source(),
                 ROWS);

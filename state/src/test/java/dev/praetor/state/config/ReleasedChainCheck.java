@@ -12,6 +12,7 @@ import dev.praetor.model.config.chain.ServiceRouteDestination;
 import dev.praetor.model.config.chain.ServiceRouterConfigEntry;
 import dev.praetor.model.config.chain.ServiceSplit;
 import dev.praetor.model.config.chain.ServiceSplitterConfigEntry;
+import dev.praetor.model.config.entry.ProxyConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.state.command.CommandRejectedException;
 import java.util.ArrayDeque;
@@ -25,11 +26,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Validates a service's discovery chain, from its router through splitters to resolvers. Rejects missing targets,
- * cycles and protocol mismatches (semantics.md row 12.9).
- */
-final class ChainCheck {
+/** The chain validation of earlier releases. It is the oracle for {@link ChainValidationTest}, so never change it. */
+final class ReleasedChainCheck {
 
     private final Entries entries;
     private final String service;
@@ -80,7 +78,7 @@ final class ChainCheck {
      */
     record Chain(String protocol, boolean divides) {}
 
-    private ChainCheck(Entries entries, String service) {
+    private ReleasedChainCheck(Entries entries, String service) {
         this.entries = entries;
         this.service = service;
     }
@@ -91,7 +89,7 @@ final class ChainCheck {
      * @throws CommandRejectedException with Consul's message if it is invalid
      */
     static Chain follow(Entries entries, String service) {
-        ChainCheck check = new ChainCheck(entries, service);
+        ReleasedChainCheck check = new ReleasedChainCheck(entries, service);
         check.start();
         while (!check.steps.isEmpty()) {
             check.steps.pop().run();
@@ -252,7 +250,7 @@ final class ChainCheck {
 
     /** Requires all services in the chain to use the same protocol. */
     private void requireProtocol(String to, String link) {
-        String actual = entries.protocol(to);
+        String actual = protocolOf(to);
         if (protocol.isEmpty()) {
             protocol = actual;
         } else if (!protocol.equals(actual)) {
@@ -269,5 +267,19 @@ final class ChainCheck {
                 ? ""
                 : "; service-resolver " + GoQuote.quote(link)
                         + " links these services: delete it, change the protocol of each service, then write it again";
+    }
+
+    private String protocolOf(String service) {
+        ServiceConfigEntry own = entries.get(ServiceConfigEntry.class, ServiceConfigEntry.KIND, service);
+        if (own != null) {
+            return own.protocol().isEmpty() ? "tcp" : own.protocol();
+        }
+        ProxyConfigEntry proxies = entries.get(ProxyConfigEntry.class, ProxyConfigEntry.KIND, "global");
+        return proxies != null
+                        && proxies.config() != null
+                        && proxies.config().get("protocol") instanceof String configured
+                        && !configured.isEmpty()
+                ? configured
+                : "tcp";
     }
 }
