@@ -30,7 +30,7 @@ function App() {
 const root = document.getElementById('app');
 if (root !== null) {
     if (window.location.pathname.slice(new URL(document.baseURI).pathname.length) === '') {
-        navigate(addressOf(settings.datacenter, 'services'), true);
+        navigate(addressOf(settings.datacenter, 'overview'), true);
     }
     render(
         <Router>

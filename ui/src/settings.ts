@@ -4,6 +4,8 @@ export interface Settings {
     readonly primaryDatacenter: string;
     /** The agent's node name. */
     readonly node: string;
+    /** The DNS domain, with or without a trailing dot. */
+    readonly dnsDomain: string;
     /** The compatible Consul version. */
     readonly version: string;
     readonly praetorVersion: string;
@@ -24,6 +26,7 @@ const DEFAULTS: Settings = {
     datacenter: 'dc1',
     primaryDatacenter: 'dc1',
     node: '',
+    dnsDomain: 'consul',
     version: '',
     praetorVersion: '',
     praetorCommit: '',

@@ -34,6 +34,8 @@ export class Agent {
     readonly url: string;
     /** The address that other agents join. */
     readonly lanAddress: string;
+    /** The address that servers of other datacenters join. */
+    readonly wanAddress: string;
     private process: ChildProcess | undefined;
 
     private constructor(
@@ -43,6 +45,7 @@ export class Agent {
     ) {
         this.url = `http://127.0.0.1:${ports[0]}`;
         this.lanAddress = `127.0.0.1:${ports[2]}`;
+        this.wanAddress = `127.0.0.1:${ports[3]}`;
     }
 
     /** Starts an agent (in dev mode by default) and waits until it has a leader. */

@@ -77,3 +77,20 @@ test('a token is created, shows its secret, and can be used and deleted', async 
     await page.getByRole('button', { name: 'Delete token' }).click();
     await expect(page.getByText('Deleted Short lived.')).toBeVisible();
 });
+
+test('a typed policy is saved without pressing Add, and can be discarded', async ({ page, aclAgent }) => {
+    const { AccessorID } = JSON.parse(await aclAgent.put('/v1/acl/token', { Description: 'Typed' }));
+    await logIn(page, ROOT);
+    await page.goto(`${aclAgent.url}/ui/dc1/acls/tokens/${AccessorID}`);
+    const field = page.getByRole('combobox', { name: 'Policy name' });
+    await field.fill('shop-write');
+    await page.getByRole('button', { name: 'Discard' }).click();
+    await expect(field).toHaveValue('');
+
+    await field.pressSequentially('catalog-read');
+    await page.getByRole('button', { name: 'Save' }).click();
+    await expect(page.getByText('Saved.')).toBeVisible();
+    await expect(field).toHaveValue('');
+    await expect(page.getByRole('button', { name: 'Remove catalog-read' })).toBeVisible();
+    expect(await aclAgent.get(`/v1/acl/token/${AccessorID}`)).toMatchObject({ Policies: [{ Name: 'catalog-read' }] });
+});

@@ -3,7 +3,7 @@ import { checkAppearance } from '../support/appearance';
 import { expect, test } from '../support/test';
 
 test('services can be filtered and sorted, and the URL keeps the view', async ({ page, agent }) => {
-    await page.goto(`${agent.url}/ui/`);
+    await page.goto(`${agent.url}/ui/dc1/services`);
     await page.getByRole('searchbox').fill('tag:primary');
     await expect(page.getByRole('row')).toHaveCount(3);
     await page.getByRole('searchbox').fill('meta.team:shop');
@@ -51,7 +51,7 @@ test('the overview shows three servers, the leader and the failure tolerance', a
     await first.ready();
     await page.goto(`${first.url}/ui/dc1/overview`);
     for (const name of ['s-1', 's-2', 's-3']) {
-        await expect(page.getByRole('row', { name: new RegExp(name) })).toContainText('Passing');
+        await expect(page.getByRole('listitem').filter({ hasText: name })).toContainText('Passing');
     }
     await expect(page.getByText('leader')).toHaveCount(1);
     await expect(page.getByText(/can tolerate one server failure/i)).toBeVisible();

@@ -72,7 +72,7 @@ test('a confirmation dialog traps and restores focus', async ({ page, agent }) =
 
 test('letter shortcuts navigate to each section', async ({ page, agent }) => {
     await page.goto(`${agent.url}/ui/`);
-    await expect(page.getByRole('heading', { name: 'Services' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Overview' })).toBeVisible();
     for (const [key, heading] of [
         ['n', 'Nodes'],
         ['k', 'Keys'],

@@ -40,10 +40,7 @@ test('a concurrent change is merged instead of overwritten', async ({ page, agen
     await page.getByRole('button', { name: 'Save' }).click();
     const choice = page.getByRole('dialog', { name: 'Edit conflict' });
     await expect(choice).toContainText('can be merged');
-    await choice.getByRole('button', { name: 'Merge selected' }).click();
-    await expect(value).toHaveValue('one, mine\ntwo\nthree, theirs\n');
-    await page.getByRole('button', { name: 'Save' }).click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
+    await choice.getByRole('button', { name: 'Merge and save' }).click();
     await expect(page.getByText('Saved.')).toBeVisible();
     const [pair] = await agent.get<readonly { Value: string }[]>('/v1/kv/both/text');
     expect(Buffer.from(pair?.Value ?? '', 'base64').toString()).toBe('one, mine\ntwo\nthree, theirs\n');
@@ -88,4 +85,37 @@ test('a folder is deleted after a confirmation that counts its keys', async ({ p
     await page.getByRole('button', { name: 'Delete 3 keys' }).click();
     await expect(page.getByRole('heading', { name: 'Keys' })).toBeVisible();
     expect(await agent.get('/v1/kv/?keys')).not.toContain('folder-to-delete/a');
+});
+
+test('overlapping changes are merged in the editor before saving', async ({ page, agent }) => {
+    await agent.put('/v1/kv/both/overlap', 'one');
+    await page.goto(`${agent.url}/ui/dc1/kv/both/overlap/edit`);
+    await page.getByRole('textbox', { name: 'Value' }).fill('mine');
+    await agent.put('/v1/kv/both/overlap', 'theirs');
+    await page.getByRole('button', { name: 'Compare and merge' }).click();
+    await expect(page.getByRole('dialog')).toContainText('conflict in 1 place');
+    await expect(page.getByRole('button', { name: 'Merge and save' })).toHaveCount(0);
+    await page.getByRole('button', { name: 'Merge and edit' }).click();
+    await expect(page.getByRole('textbox', { name: 'Value' })).toHaveValue('mine');
+});
+
+test('invalid JSON is saved only on explicit request', async ({ page, agent }) => {
+    await agent.put('/v1/kv/invalid/a.json', '{"a": 1}');
+    await page.goto(`${agent.url}/ui/dc1/kv/invalid/a.json/edit`);
+    await page.getByRole('textbox', { name: 'Value' }).fill('{"a": ');
+    await page.keyboard.press('Control+s');
+    const review = page.getByRole('dialog', { name: 'Review changes' });
+    await expect(review.getByRole('button', { name: 'Back to editing' })).toBeFocused();
+    await page.keyboard.press('Control+s');
+    await expect(review.getByRole('button', { name: 'Save', exact: true })).toHaveCount(0);
+    expect(await agent.get('/v1/kv/invalid/a.json?raw')).toEqual({ a: 1 });
+    await review.getByRole('button', { name: 'Save invalid JSON' }).click();
+    await expect(page.getByText('Saved.')).toBeVisible();
+
+    await page.goto(`${agent.url}/ui/dc1/kv/invalid/create`);
+    await page.getByLabel('Name').fill('invalid/b.json');
+    await page.getByRole('textbox', { name: 'Value' }).fill('{');
+    await page.getByRole('button', { name: 'Create' }).click();
+    await page.getByRole('button', { name: 'Save invalid JSON' }).click();
+    await expect(page.getByText('Created invalid/b.json.')).toBeVisible();
 });

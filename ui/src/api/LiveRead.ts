@@ -6,6 +6,8 @@ export interface Live<T> {
     readonly value: T | undefined;
     /** The error from the latest request. */
     readonly error: ApiError | undefined;
+    /** Whether ACLs removed results from the value. */
+    readonly isFiltered?: boolean;
 }
 
 export const NOTHING: Live<never> = { value: undefined, error: undefined };
@@ -88,7 +90,12 @@ export class LiveRead {
                 failures = 0;
                 // A lower index means a restored or new cluster, so the next request must not wait for the old index.
                 this.index = index < waited ? 0 : index;
-                if (index !== waited || waited === 0 || this.state.error !== undefined) {
+                if (
+                    index !== waited ||
+                    waited === 0 ||
+                    this.state.error !== undefined ||
+                    state.isFiltered !== this.state.isFiltered
+                ) {
                     this.notify(state);
                 }
                 const pace = index === 0 ? PACE_WITHOUT_INDEX : PACE;
@@ -111,8 +118,8 @@ export class LiveRead {
     /** A 404 response with an index can be blocked on like any other result. */
     private async fetchState(path: string, signal: AbortSignal): Promise<{ state: Live<unknown>; index: number }> {
         try {
-            const { value, index } = await this.environment.read(path, signal);
-            return { state: { value, error: undefined }, index };
+            const { value, index, isFiltered = false } = await this.environment.read(path, signal);
+            return { state: { value, error: undefined, isFiltered }, index };
         } catch (cause) {
             if (cause instanceof ApiError && cause.status === 404 && cause.index > 0) {
                 return { state: { value: undefined, error: cause }, index: cause.index };

@@ -22,6 +22,8 @@ export interface ApiResponse<T> {
     readonly value: T;
     /** The index to block on for the next change, or 0 if there is none. */
     readonly index: number;
+    /** Whether ACLs removed results. Servers do not report this to anonymous callers. */
+    readonly isFiltered?: boolean;
 }
 
 export interface RequestOptions {
@@ -93,5 +95,9 @@ export function parseJson(text: string): unknown {
 export async function read<T>(path: string, call: RequestOptions = {}): Promise<ApiResponse<T>> {
     const response = await request(path, call);
     const text = await response.text();
-    return { value: (text === '' ? null : parseJson(text)) as T, index: indexOf(response) };
+    return {
+        value: (text === '' ? null : parseJson(text)) as T,
+        index: indexOf(response),
+        isFiltered: response.headers.get('X-Consul-Results-Filtered-By-ACLs') === 'true',
+    };
 }

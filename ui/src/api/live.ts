@@ -2,22 +2,17 @@ import { useEffect, useState } from 'preact/hooks';
 import { TOKEN_CHANGED } from '../session/token';
 import { read } from './client';
 import { type Environment, type Live, LiveRead, NOTHING } from './LiveRead';
+import { pause, withTimeout } from './poll';
 
 export type { Live } from './LiveRead';
 
+/** A blocking query returns after a minute, plus some jitter. */
+const TIMEOUT_SECONDS = 75;
+
 const browser: Environment = {
-    read: (path, signal) => read<unknown>(path, { signal }),
+    read: (path, signal) => withTimeout((inner) => read<unknown>(path, { signal: inner }), TIMEOUT_SECONDS, signal),
     now: () => performance.now(),
-    pause: (milliseconds, signal) =>
-        new Promise((resolve) => {
-            const end = () => {
-                clearTimeout(timer);
-                signal.removeEventListener('abort', end);
-                resolve();
-            };
-            const timer = setTimeout(end, Math.max(0, milliseconds));
-            signal.addEventListener('abort', end);
-        }),
+    pause,
 };
 
 /** Active queries by path. Components that watch the same path share one query. */

@@ -1,11 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
 import { ApiError, read } from './client';
+import { type Live, NOTHING } from './LiveRead';
 import { ThrottledTask } from './ThrottledTask';
 import { whenShown } from './whenShown';
 
 interface State<T> {
     readonly path: string;
-    readonly value: T;
+    readonly live: Live<T>;
 }
 
 /**
@@ -22,6 +23,11 @@ function isTransient(error: unknown): boolean {
  * milliseconds. Returns undefined on error, so the page omits the data.
  */
 export function useFetched<T>(path: string | undefined, trigger: unknown, seconds = 1, delay = 0): T | undefined {
+    return useFetchedOrError<T>(path, trigger, seconds, delay).value;
+}
+
+/** Like `useFetched`, for data that a page cannot do without. */
+export function useFetchedOrError<T>(path: string | undefined, trigger: unknown, seconds = 1, delay = 0): Live<T> {
     const [task, setTask] = useState<ThrottledTask | undefined>(undefined);
     const [state, setState] = useState<State<T> | undefined>(undefined);
     useEffect(() => {
@@ -33,10 +39,10 @@ export function useFetched<T>(path: string | undefined, trigger: unknown, second
                 whenShown(signal)
                     .then(() => read<T>(path, { signal }))
                     .then(
-                        ({ value }) => setState({ path, value }),
+                        ({ value }) => setState({ path, live: { value, error: undefined } }),
                         (error) => {
                             if (!signal.aborted) {
-                                setState(undefined);
+                                setState({ path, live: { value: undefined, error } });
                                 isTransient(error) && next.trigger();
                             }
                         },
@@ -49,5 +55,5 @@ export function useFetched<T>(path: string | undefined, trigger: unknown, second
     }, [path, seconds, delay]);
     // biome-ignore lint/correctness/useExhaustiveDependencies: a change of the trigger causes a reload
     useEffect(() => task?.trigger(), [task, trigger]);
-    return state?.path === path ? state?.value : undefined;
+    return state !== undefined && state.path === path ? state.live : NOTHING;
 }

@@ -5,6 +5,7 @@ import { Dialog } from '../part/dialogs';
 import { Icon, type IconName } from '../part/Icon';
 import { attempt } from '../part/notices';
 import { addressOf, useDatacenter, useNavigate } from '../route/router';
+import { maskExcerpt } from '../text/secrets';
 import { commandsFor } from './commands';
 import './Finder.css';
 import { type Match, pathOfMatch } from './matches';
@@ -38,7 +39,8 @@ interface Entry {
 function entryOf(match: Match): Entry {
     const { name, icon } = KINDS[match.Kind];
     const title = match.Kind === 'instance' || match.Kind === 'session' ? match.ID || match.Name : match.Name;
-    const detail = [match.Text, match.Kind === 'node' ? '' : match.Node].filter(Boolean).join(' · ');
+    const text = match.Kind === 'value' ? maskExcerpt(match.Name, match.Text) : match.Text;
+    const detail = [text, match.Kind === 'node' ? '' : match.Node].filter(Boolean).join(' · ');
     return {
         id: [match.Kind, match.Name, match.Node, match.ID].join('\n'),
         icon,
@@ -64,7 +66,7 @@ export function Finder(): JSX.Element | null {
 function Box({ onClose }: { onClose: () => void }): JSX.Element {
     const [text, setText] = useState('');
     const [chosen, setChosen] = useState(0);
-    const { matches, isSearching } = useSearch(text.trim());
+    const { matches, isSearching, error } = useSearch(text.trim());
     const datacenter = useDatacenter();
     const go = useNavigate();
     const entries = useMemo<readonly Entry[]>(() => {
@@ -109,7 +111,7 @@ function Box({ onClose }: { onClose: () => void }): JSX.Element {
                     aria-expanded="true"
                     aria-controls="found"
                     aria-activedescendant={entries.length > 0 ? `found-${index}` : undefined}
-                    placeholder="Name, address, or part of a key or value"
+                    placeholder="Words from a name, address, key or value"
                     data-focus
                     spellcheck={false}
                     autocomplete="off"
@@ -138,7 +140,7 @@ function Box({ onClose }: { onClose: () => void }): JSX.Element {
                     ))}
                 </div>
                 <div class="finder-foot soft row" role="status">
-                    {entries.length === 0 && !isSearching ? 'No results.' : null}
+                    {entries.length === 0 && !isSearching ? (error ?? 'No results.') : null}
                     {isSearching ? 'Searching…' : null}
                     <span class="push">
                         <kbd>Enter</kbd> to open, <kbd>Ctrl</kbd> <kbd>Enter</kbd> for a new tab, <kbd>Ctrl</kbd>{' '}

@@ -1,9 +1,10 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useFetched } from '../api/useFetched';
 import { Icon } from '../part/Icon';
-import { Link, navigate, useAddress, useDatacenter } from '../route/router';
+import { pathInOtherDatacenter } from '../route/address';
+import { addressOf, Link, navigate, useAddress, useDatacenter } from '../route/router';
 import { AccountMenu } from '../session/AccountMenu';
-import { basePath, settings } from '../settings';
+import { settings } from '../settings';
 import './Frame.css';
 import { openFinder } from './Finder';
 import { SECTIONS } from './sections';
@@ -11,14 +12,14 @@ import { useTheme } from './theme';
 
 /** The layout around every page: navigation, search and the account menu. */
 export function Frame({ children }: { children: ComponentChildren }): JSX.Element {
-    const first = useAddress().segments[0] ?? '';
+    const first = useAddress().segments[0] || 'overview';
     return (
         <div class="frame">
             <button type="button" class="frame-skip" onClick={() => document.getElementById('main')?.focus()}>
                 Skip to content
             </button>
             <header class="frame-bar no-print">
-                <Link to="services" class="frame-logo" aria-label="Praetor home">
+                <Link to="overview" class="frame-logo" aria-label="Praetor home">
                     <img src={new URL('../style/icon.svg', import.meta.url).href} width="24" height="24" alt="" />
                     <span>Praetor</span>
                 </Link>
@@ -58,9 +59,9 @@ export function Frame({ children }: { children: ComponentChildren }): JSX.Elemen
 
 function Datacenter(): JSX.Element {
     const datacenter = useDatacenter();
-    const { segments } = useAddress();
+    const { segments, query } = useAddress();
     const value = useFetched<readonly string[]>('/v1/catalog/datacenters', datacenter);
-    const all = value ?? [datacenter];
+    const all = value === undefined || value.includes(datacenter) ? (value ?? [datacenter]) : [...value, datacenter];
     if (all.length < 2) {
         return <span class="frame-datacenter soft text cut">{datacenter}</span>;
     }
@@ -70,7 +71,7 @@ function Datacenter(): JSX.Element {
             aria-label="Datacenter"
             value={datacenter}
             onChange={(event) =>
-                navigate(`${basePath}${encodeURIComponent(event.currentTarget.value)}/${segments[0] ?? 'services'}`)
+                navigate(addressOf(event.currentTarget.value, pathInOtherDatacenter(segments, query.toString())))
             }
         >
             {all.map((each) => (

@@ -9,16 +9,25 @@ interface Found {
     readonly Next: string;
 }
 
+interface Search {
+    readonly matches: readonly Match[];
+    readonly isSearching: boolean;
+    /** Why the search failed. */
+    readonly error: string | undefined;
+}
+
 /** The debounce delay before searching, in milliseconds. */
 const DEBOUNCE_MS = 150;
 const ENOUGH = 60;
 
 /** Searches the whole cluster, following cursors until there are enough results. */
-export function useSearch(text: string): { readonly matches: readonly Match[]; readonly isSearching: boolean } {
+export function useSearch(text: string): Search {
     const datacenter = useDatacenter();
     const [matches, setMatches] = useState<readonly Match[]>([]);
     const [isSearching, setSearching] = useState(false);
+    const [error, setError] = useState<string | undefined>(undefined);
     useEffect(() => {
+        setError(undefined);
         if (text === '') {
             setMatches([]);
             setSearching(false);
@@ -40,7 +49,12 @@ export function useSearch(text: string): { readonly matches: readonly Match[]; r
         const timer = setTimeout(() => {
             search()
                 // Consul servers do not support search. Pages and actions are still offered.
-                .catch(() => abort.signal.aborted || setMatches([]))
+                .catch((cause: Error) => {
+                    if (!abort.signal.aborted) {
+                        setMatches([]);
+                        setError(`Search failed: ${cause.message}`);
+                    }
+                })
                 .finally(() => abort.signal.aborted || setSearching(false));
         }, DEBOUNCE_MS);
         return () => {
@@ -48,5 +62,5 @@ export function useSearch(text: string): { readonly matches: readonly Match[]; r
             abort.abort();
         };
     }, [text, datacenter]);
-    return { matches, isSearching };
+    return { matches, isSearching, error };
 }

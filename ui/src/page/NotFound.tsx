@@ -8,7 +8,7 @@ export function NotFound(): JSX.Element {
         <Page title="Page not found">
             <Empty title="Nothing exists at this URL">
                 <p>
-                    Check the URL for typos. <Link to="services">Go to Services</Link>
+                    Check the URL for typos. <Link to="overview">Go to Overview</Link>
                 </p>
             </Empty>
         </Page>

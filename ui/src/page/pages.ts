@@ -3,8 +3,12 @@ import { accessPage } from './access/pages';
 import { catalogPage } from './catalog/pages';
 import { keysPage } from './keys/pages';
 import { NotFound } from './NotFound';
+import { Overview } from './overview/Overview';
 
 /** Returns the page for the path segments after the datacenter. Each page parses the rest of the URL itself. */
 export function pageFor(segments: readonly string[]): ComponentType {
+    if ((segments[0] || 'overview') === 'overview') {
+        return Overview;
+    }
     return catalogPage(segments) ?? keysPage(segments) ?? accessPage(segments) ?? NotFound;
 }

@@ -30,6 +30,8 @@ interface ListProps<Row> {
     /** Row heights in pixels. A fixed height keeps scrolling fast for any number of rows. */
     readonly height?: number;
     readonly heightOnPhone?: number;
+    /** On phones, up to two lines below the columns that use the full width. */
+    readonly detailOnPhone?: ((row: Row) => ComponentChildren) | undefined;
 }
 
 /** The number of extra rows rendered above and below the viewport. */
@@ -149,6 +151,7 @@ export function List<Row>(props: ListProps<Row>): JSX.Element {
                     }
                     const isCurrent = keyOf(row) === current;
                     const target = to?.(row);
+                    const detail = isNarrow && props.detailOnPhone?.(row);
                     const element = (
                         <div
                             key={keyOf(row)}
@@ -173,6 +176,11 @@ export function List<Row>(props: ListProps<Row>): JSX.Element {
                                     )}
                                 </div>
                             ))}
+                            {detail && (
+                                <div role="cell" class="list-detail clamp soft">
+                                    {detail}
+                                </div>
+                            )}
                         </div>
                     );
                     drawn.set(index, element);

@@ -1,6 +1,9 @@
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { maskSecrets } from '../text/secrets';
 import { Copy } from './Copy';
 import { Empty } from './Problem';
+import { Reveal } from './Reveal';
 import { Visible } from './Visible';
 import './Pairs.css';
 
@@ -23,14 +26,23 @@ export function Pairs({ what, pairs }: PairsProps): JSX.Element {
                     <dt>
                         <Visible text={name} />
                     </dt>
-                    <dd>
-                        <span class="mono">
-                            <Visible text={pairs?.[name] ?? ''} />
-                        </span>
-                        <Copy text={pairs?.[name] ?? ''} what={`value of ${name}`} />
-                    </dd>
+                    <Value name={name} value={pairs?.[name] ?? ''} />
                 </div>
             ))}
         </dl>
+    );
+}
+
+function Value({ name, value }: { name: string; value: string }): JSX.Element {
+    const [isRevealed, setRevealed] = useState(false);
+    const masked = maskSecrets(name, value);
+    return (
+        <dd>
+            <span class="mono">
+                <Visible text={isRevealed ? value : (masked ?? value)} />
+            </span>
+            {masked && <Reveal what={name} isRevealed={isRevealed} onChange={setRevealed} />}
+            <Copy text={value} what={`value of ${name}`} />
+        </dd>
     );
 }

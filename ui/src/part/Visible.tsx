@@ -1,10 +1,10 @@
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { visibleParts } from '../text/visible';
 import './Visible.css';
 
 interface VisibleProps {
     readonly text: string;
-    /** Search text to highlight, ignoring case. */
+    /** Search words to highlight, ignoring case. */
     readonly marked?: string;
     /** Set for multiline text, as opposed to a name. */
     readonly hasLines?: boolean;
@@ -27,17 +27,11 @@ export function Visible({ text, marked = '', hasLines = false }: VisibleProps): 
     );
 }
 
-function mark(text: string, marked: string): JSX.Element | string {
-    const place = marked === '' ? -1 : text.toLowerCase().indexOf(marked.toLowerCase());
-    if (place < 0) {
+function mark(text: string, marked: string): ComponentChildren {
+    const words = marked.match(/[^\s"]+/g);
+    if (words === null) {
         return text;
     }
-    const end = place + marked.length;
-    return (
-        <>
-            {text.slice(0, place)}
-            <mark>{text.slice(place, end)}</mark>
-            {text.slice(end)}
-        </>
-    );
+    const pattern = new RegExp(`(${words.map((word) => word.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('|')})`, 'i');
+    return text.split(pattern).map((part, index) => (index % 2 === 0 ? part : <mark key={index}>{part}</mark>));
 }

@@ -85,3 +85,13 @@ export function parseKeyPlace(segments: readonly string[], keyParameter: string 
     const path = names.join('/');
     return { action, key: action === 'edit' || path === '' ? path : `${path}/` };
 }
+
+/**
+ * Returns the path of the same page in another datacenter. Services, keys and filters carry over. Nodes, instances and
+ * ACL objects may exist in only one datacenter, so their list is opened instead.
+ */
+export function pathInOtherDatacenter(segments: readonly string[], query: string): string {
+    const depth = { services: 3, nodes: 1, acls: 2 }[segments[0] ?? ''] ?? segments.length;
+    const isSamePage = segments.length <= depth;
+    return pathOf(...segments.slice(0, depth)) + (isSamePage && query !== '' ? `?${query}` : '');
+}

@@ -111,6 +111,8 @@ export function useNavigate(): (path: string, replace?: boolean) => void {
 interface LinkProps {
     /** A path relative to the current datacenter. */
     readonly to: string;
+    /** Defaults to the current one. */
+    readonly datacenter?: string;
     readonly children: ComponentChildren;
     readonly class?: string;
     readonly title?: string;
@@ -120,8 +122,9 @@ interface LinkProps {
 }
 
 /** An internal link. Clicks with a modifier key or another mouse button are left to the browser. */
-export function Link({ to, onClick, ...rest }: LinkProps): JSX.Element {
-    const address = addressOf(useDatacenter(), to);
+export function Link({ to, datacenter, onClick, ...rest }: LinkProps): JSX.Element {
+    const own = useDatacenter();
+    const address = addressOf(datacenter ?? own, to);
     const follow = (event: TargetedMouseEvent<HTMLAnchorElement>) => {
         onClick?.();
         const isPlain = event.button === 0 && !(event.metaKey || event.ctrlKey || event.shiftKey || event.altKey);

@@ -1,8 +1,9 @@
 import type { Check } from '../api/records';
 import { byUrgency, healthOf } from './health';
+import { errorOf } from './output';
 
 /** The check that reports a node's gossip status. */
-const SERF_HEALTH = 'serfHealth';
+export const SERF_HEALTH = 'serfHealth';
 
 /** Sorts checks by urgency, then by name. Pure. */
 export function worstFirst<C extends Check>(checks: readonly C[] | null | undefined): readonly C[] {
@@ -23,7 +24,7 @@ export function mostUrgentCheck<C extends Check>(own: readonly C[], ofNode: read
     );
 }
 
-/** Summarizes a check as its name and the first non-blank line of its output. Pure. */
+/** Summarizes a check as its name and its error. Pure. */
 export function summaryOf(check: Pick<Check, 'CheckID' | 'Name' | 'Notes' | 'Output' | 'Status'>): string {
     if (healthOf(check) === 'maintenance') {
         const reason = check.Notes.startsWith('Maintenance mode is enabled') ? '' : check.Notes.trim();
@@ -32,10 +33,7 @@ export function summaryOf(check: Pick<Check, 'CheckID' | 'Name' | 'Notes' | 'Out
     if (check.CheckID === SERF_HEALTH) {
         return 'Agent is unreachable';
     }
-    const line =
-        check.Output.split('\n')
-            .find((each) => each.trim() !== '')
-            ?.trim() ?? 'no output yet';
+    const line = errorOf(check.Output) || 'no output yet';
     const name = check.Name || check.CheckID;
     // The default check name adds no information.
     return /^Service '.*' check$/.test(name) ? line : `${name}: ${line}`;

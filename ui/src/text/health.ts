@@ -3,6 +3,11 @@ import type { Check, Health } from '../api/records';
 const MAINTENANCE_OF_NODE = '_node_maintenance';
 const MAINTENANCE_OF_SERVICE = '_service_maintenance:';
 
+/** The ID of the check that puts a node, or with an ID an instance, in maintenance mode. */
+export function maintenanceCheckId(id: string | undefined): string {
+    return id === undefined ? MAINTENANCE_OF_NODE : MAINTENANCE_OF_SERVICE + id;
+}
+
 const RANK: Record<Health, number> = { passing: 0, warning: 1, critical: 2, maintenance: 3 };
 
 /** Returns a check's health, distinguishing maintenance mode from a failure. */

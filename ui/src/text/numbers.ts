@@ -37,3 +37,8 @@ export function withUnit(value: number, unit: string): string {
         ? short + unit
         : short.replace(/[A-Za-z]?$/, (letter) => ` ${letter}`) + unit;
 }
+
+/** Formats a number with a noun that has a regular plural: `1 node`, `1,200 nodes`. Pure. */
+export function counted(value: number, noun: string): string {
+    return `${count(value)} ${noun}${value === 1 ? '' : 's'}`;
+}

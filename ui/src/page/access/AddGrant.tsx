@@ -1,5 +1,5 @@
 import type { JSX, TargetedKeyboardEvent } from 'preact';
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useLive } from '../../api/live';
 import { useDatacenter } from '../../route/router';
 import { type Grant, type GrantKind, KINDS } from './grants';
@@ -7,7 +7,10 @@ import { useNames } from './useNames';
 
 interface AddGrantProps {
     readonly kinds: readonly GrantKind[];
-    readonly onAdd: (grant: Grant) => void;
+    /** Called with the permission in the fields whenever it changes, or with undefined if there is none. */
+    readonly onType: (grant: Grant | undefined) => void;
+    /** Called when the fields are cleared to make room for the next permission. */
+    readonly onAdd: () => void;
 }
 
 const HINTS: Readonly<Record<GrantKind, string>> = {
@@ -18,8 +21,8 @@ const HINTS: Readonly<Record<GrantKind, string>> = {
     template: 'A built-in templated policy.',
 };
 
-/** The row for adding a permission. Text that was typed but not added blocks form submission. */
-export function AddGrant({ kinds, onAdd }: AddGrantProps): JSX.Element {
+/** The row for adding a permission. What is typed counts at once; “Add” only clears the row for the next one. */
+export function AddGrant({ kinds, onType, onAdd }: AddGrantProps): JSX.Element {
     const own = useDatacenter();
     const all = useLive<readonly string[]>('/v1/catalog/datacenters').value ?? [own];
     const [kind, setKind] = useState<GrantKind>(kinds[0] ?? 'policy');
@@ -34,26 +37,35 @@ export function AddGrant({ kinds, onAdd }: AddGrantProps): JSX.Element {
     const hasPlace = all.length > 1 && kind !== 'policy' && kind !== 'role';
     const isReady = name.trim() !== '' && (!needsAbout || about.trim() !== '');
 
-    useEffect(() => {
-        field.current?.setCustomValidity(name.trim() === '' ? '' : 'Click Add or clear this field.');
-    }, [name]);
+    const grant: Grant = {
+        kind,
+        name: name.trim(),
+        ...(known?.id !== undefined && { id: known.id }),
+        ...(needsAbout && { about: about.trim() }),
+        datacenters: hasPlace && datacenter !== '' ? [datacenter] : kind === 'node' ? [own] : [],
+    };
+    const typed = isReady ? grant : undefined;
+    // biome-ignore lint/correctness/useExhaustiveDependencies: compares the permission by value
+    useLayoutEffect(() => onType(typed), [JSON.stringify(typed)]);
 
-    const add = () => {
-        if (!isReady) {
-            return;
-        }
-        const place = hasPlace && datacenter !== '' ? [datacenter] : kind === 'node' ? [own] : [];
-        onAdd({
-            kind,
-            name: name.trim(),
-            ...(known?.id !== undefined && { id: known.id }),
-            ...(needsAbout && { about: about.trim() }),
-            datacenters: place,
-        });
+    const commit = () => {
+        onAdd();
         setName('');
         setAbout('');
-        field.current?.focus();
     };
+    useEffect(() => {
+        const form = field.current?.form;
+        form?.addEventListener('submit', commit);
+        return () => form?.removeEventListener('submit', commit);
+    });
+
+    const add = () => {
+        if (isReady) {
+            commit();
+            field.current?.focus();
+        }
+    };
+
     const addByEnter = (event: TargetedKeyboardEvent<HTMLInputElement>) => {
         if (event.key === 'Enter' && !event.isComposing && name.trim() !== '') {
             event.preventDefault();
@@ -97,6 +109,7 @@ export function AddGrant({ kinds, onAdd }: AddGrantProps): JSX.Element {
                         class="input"
                         aria-label="Template variable"
                         placeholder="Name variable"
+                        required
                         spellcheck={false}
                         value={about}
                         onInput={(event) => setAbout(event.currentTarget.value)}

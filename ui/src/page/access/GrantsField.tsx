@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
 import { Icon } from '../../part/Icon';
 import { pathOf } from '../../route/address';
 import { Link } from '../../route/router';
@@ -17,13 +18,31 @@ interface GrantsFieldProps {
 /** Edits the permissions of a token or role, one per line. */
 export function GrantsField({ grants, onChange, kinds }: GrantsFieldProps): JSX.Element {
     const mayWrite = usePermission('acl', 'write') === true;
-    const add = (grant: Grant) => onChange([...grants.filter((each) => !isSameGrant(each, grant)), grant]);
+    // The permission in the input row is already among the grants, so that saving includes it, but is not listed yet.
+    const [typed, setTyped] = useState<Grant | undefined>(undefined);
+    const listed = grants.filter((each) => typed === undefined || !isSameGrant(each, typed));
+    const type = (grant: Grant | undefined) => {
+        const next = grant && listed.some((each) => isSameGrant(each, grant)) ? undefined : grant;
+        if (next !== undefined || typed !== undefined) {
+            setTyped(next);
+            onChange(next ? [...listed, next] : listed);
+        }
+    };
+    // Discarding the form's changes removes the typed permission, so the input row starts over.
+    const [discards, setDiscards] = useState(0);
+    const isDiscarded = typed !== undefined && listed.length === grants.length;
+    useEffect(() => {
+        if (isDiscarded) {
+            setTyped(undefined);
+            setDiscards((number) => number + 1);
+        }
+    }, [isDiscarded]);
     return (
         <fieldset class="field grants">
             <legend class="name">Permissions</legend>
-            {grants.length > 0 && (
+            {listed.length > 0 && (
                 <ul class="grants-list">
-                    {grants.map((grant) => (
+                    {listed.map((grant) => (
                         <li key={[grant.kind, grant.name, grant.about, ...grant.datacenters].join('\n')}>
                             <span class="soft">{KINDS[grant.kind]}</span>
                             <span class="text">
@@ -46,8 +65,8 @@ export function GrantsField({ grants, onChange, kinds }: GrantsFieldProps): JSX.
                     ))}
                 </ul>
             )}
-            {grants.length === 0 && <p class="soft">None yet.</p>}
-            {mayWrite && <AddGrant kinds={kinds} onAdd={add} />}
+            {listed.length === 0 && <p class="soft">None yet.</p>}
+            {mayWrite && <AddGrant key={discards} kinds={kinds} onType={type} onAdd={() => setTyped(undefined)} />}
         </fieldset>
     );
 }

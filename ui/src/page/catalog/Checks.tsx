@@ -9,6 +9,7 @@ import { Status } from '../../part/Status';
 import { Visible } from '../../part/Visible';
 import { worstFirst } from '../../text/checks';
 import { healthOf } from '../../text/health';
+import { formatOutput } from '../../text/output';
 import './Checks.css';
 
 interface ChecksProps {
@@ -76,16 +77,14 @@ function OneCheck({ check, causes, isOfNode }: OneCheckProps): JSX.Element {
                     <Visible text={check.Notes} hasLines />
                 </p>
             )}
-            {check.Output === '' && check.Status !== 'passing' && (
-                <p class="soft">
-                    No output yet. While the status is unchanged, agents sync check output only every few minutes.
-                </p>
+            {check.Output === '' && check.Status !== 'passing' && healthOf(check) !== 'maintenance' && (
+                <p class="soft">The check has not reported any output yet.</p>
             )}
             {check.Output && (
                 <div class="check-output">
                     {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long output must be scrollable by keyboard */}
                     <pre role="group" tabIndex={0} aria-label={`Output of ${check.Name || check.CheckID}`}>
-                        <Visible text={check.Output} hasLines />
+                        <Visible text={formatOutput(check.Output)} hasLines />
                     </pre>
                     <Copy text={check.Output} what="output" />
                 </div>

@@ -21,6 +21,7 @@ import { NotFound } from '../NotFound';
 import { Checks } from './Checks';
 import { combinedHealth, instanceRow } from './instanceRows';
 import { Listing } from './Listing';
+import { Maintenance } from './Maintenance';
 import { NamedProblem } from './NamedProblem';
 import { RemoveInstance } from './Remove';
 import { nameOf } from './serviceRows';
@@ -50,8 +51,15 @@ export function Instance(): JSX.Element {
         <Page
             title={id}
             parent={{ to: pathOf('services', service, 'instances'), name: service }}
-            beside={row && <Status health={combinedHealth(row)} />}
-            actions={row && <RemoveInstance row={row} />}
+            beside={row && <Status health={error ? 'unknown' : combinedHealth(row)} />}
+            actions={
+                row && (
+                    <>
+                        <Maintenance node={row.node} id={row.id} checks={found.Checks} />
+                        <RemoveInstance row={row} />
+                    </>
+                )
+            }
         >
             {error && <NamedProblem error={error} name={service} />}
             {value === undefined && !error && <Loading />}

@@ -60,7 +60,8 @@ export function InstanceList({ rows, causes, isOfNode = false }: InstanceListPro
                     to={addressOfInstance}
                     sort={sort}
                     height={60}
-                    heightOnPhone={68}
+                    heightOnPhone={rows.some((row) => row.worst) ? 92 : 60}
+                    detailOnPhone={(row) => <Visible text={row.worst ? causeOf(row.worst) : row.address} />}
                 />
             )}
         </>
@@ -88,9 +89,6 @@ function columnsOf(causes: Causes, isOfNode: boolean, isNarrow: boolean): readon
                     )}
                     <span class="line off-phone">
                         <Tags tags={row.tags} room={28} />
-                    </span>
-                    <span class="line on-phone soft cut">
-                        <Visible text={row.worst ? causeOf(row.worst) : row.address} />
                     </span>
                 </>
             ),

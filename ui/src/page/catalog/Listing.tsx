@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { withQuery } from '../../api/client';
 import { useFetched } from '../../api/useFetched';
-import { Copy } from '../../part/Copy';
+import { Command } from '../../part/Command';
 import { useNow } from '../../part/useNow';
 import { useDatacenter } from '../../route/router';
 import { clockTime, lengthOf, millisecondsOf } from '../../text/time';
@@ -54,10 +54,7 @@ export function Listing({ node, id, trigger }: ListingProps): JSX.Element | null
                 </p>
             )}
             <p class="soft">To remove it now, click “Remove” above or use the command below. {Removal.How}</p>
-            <p class="listing-command">
-                <code class="text">{Removal.Command}</code>
-                <Copy text={Removal.Command} what="command" />
-            </p>
+            <Command text={Removal.Command} />
         </section>
     );
 }

@@ -17,12 +17,15 @@ import { groupBy } from '../../text/groups';
 import { worstOf } from '../../text/health';
 import { NotFound } from '../NotFound';
 import { Checks } from './Checks';
+import { dnsFact } from './dnsFact';
 import { InstanceList } from './InstanceList';
 import { type InstanceRow, instanceRow } from './instanceRows';
 import { Leader } from './Leader';
 import { Listing } from './Listing';
+import { Maintenance } from './Maintenance';
 import { NamedProblem } from './NamedProblem';
 import { versionOf } from './nodeRows';
+import { PartialResults } from './PartialResults';
 import { RemoveNode } from './Remove';
 import { RoundTrips } from './RoundTrips';
 import { Sessions } from './Sessions';
@@ -69,7 +72,9 @@ export function Node(): JSX.Element {
     const dc = useDatacenter();
     const [, name = '', tab = ''] = useAddress().segments;
     const current = tab || 'health-checks';
-    const { value, error } = useLive<NodeDetail>(withQuery(`/v1/internal/ui/node/${encodeURIComponent(name)}`, { dc }));
+    const { value, isFiltered, error } = useLive<NodeDetail>(
+        withQuery(`/v1/internal/ui/node/${encodeURIComponent(name)}`, { dc }),
+    );
     const isLeader = useLeader(dc) === name;
     const rows = useMemo(() => (value ? rowsOf(value) : []), [value]);
     const failing = useMemo(() => (value?.Checks ?? []).filter((check) => check.Status !== 'passing'), [value]);
@@ -86,18 +91,26 @@ export function Node(): JSX.Element {
             beside={
                 value && (
                     <>
-                        <Status health={worstOf(own)} />
+                        <Status health={error ? 'unknown' : worstOf(own)} />
                         {isLeader && <Leader />}
                     </>
                 )
             }
-            actions={value && <RemoveNode node={value} />}
+            actions={
+                value && (
+                    <>
+                        <Maintenance node={value.Node} checks={value.Checks} />
+                        <RemoveNode node={value} />
+                    </>
+                )
+            }
         >
             {error?.status === 404 && <Gone name={name} />}
             {error && error.status !== 404 && <NamedProblem error={error} name={name} />}
             {value === undefined && !error && <Loading />}
             {value && (
                 <>
+                    {isFiltered && <PartialResults what="services on this node" />}
                     <FactRow
                         facts={[
                             [
@@ -107,6 +120,7 @@ export function Node(): JSX.Element {
                                     <Copy text={value.Address} what="address" />
                                 </>,
                             ],
+                            dnsFact('node', value.Node, dc),
                             ['Version', versionOf(value)],
                             [
                                 'ID',

@@ -15,6 +15,7 @@ import { count } from '../../text/numbers';
 import { compareVersions } from '../../text/version';
 import { Leader } from './Leader';
 import { NODE_ORDERS, type NodeRow, propertiesOfNode } from './nodeRows';
+import { PartialResults } from './PartialResults';
 import { StatusDuration, useCause } from './StatusDuration';
 import { useNodes } from './useNodes';
 import { HEALTHS, isAmong, useRows } from './useRows';
@@ -88,11 +89,12 @@ function Failing({ failing }: NodeRow): JSX.Element {
     return <span class="short">({count(failing)} failing)</span>;
 }
 
+const detailOf = (node: NodeRow) => node.worst && <Visible text={summaryOf(node.worst)} />;
 const keyOf = (node: NodeRow) => node.name;
 const addressOfNode = (node: NodeRow) => pathOf('nodes', node.name);
 
 export function Nodes(): JSX.Element {
-    const { rows, error } = useNodes();
+    const { rows, isFiltered, error } = useNodes();
     const [filter] = useParameter('filter');
     const [status] = useParameter('status');
     const [version] = useParameter('version');
@@ -118,11 +120,21 @@ export function Nodes(): JSX.Element {
                 <Versions rows={rows} />
             </Search>
             {error && <Problem error={error} />}
+            {isFiltered && rows?.length !== 0 && <PartialResults what="nodes or services" />}
             {rows === undefined && !error && <Loading />}
             {rows?.length === 0 && <FilteredByAcls what="nodes" rule={'node_prefix "" {\n  policy = "read"\n}'} />}
             {rows !== undefined && rows.length > 0 && shown.length === 0 && <Empty title="No matching nodes" />}
             {shown.length > 0 && (
-                <List label="Nodes" rows={shown} columns={COLUMNS} keyOf={keyOf} to={addressOfNode} sort={sort} />
+                <List
+                    label="Nodes"
+                    rows={shown}
+                    columns={COLUMNS}
+                    keyOf={keyOf}
+                    to={addressOfNode}
+                    sort={sort}
+                    {...(rows?.some((node) => node.worst) && { heightOnPhone: 88 })}
+                    detailOnPhone={detailOf}
+                />
             )}
         </Page>
     );

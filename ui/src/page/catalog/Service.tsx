@@ -4,6 +4,7 @@ import { withQuery } from '../../api/client';
 import { useCauses } from '../../api/explain';
 import { useLive } from '../../api/live';
 import type { Instance } from '../../api/records';
+import { FactRow } from '../../part/FactRow';
 import { Icon } from '../../part/Icon';
 import { MeshPlaceholder } from '../../part/MeshPlaceholder';
 import { Page } from '../../part/Page';
@@ -14,13 +15,16 @@ import { pathOf } from '../../route/address';
 import { useAddress, useDatacenter } from '../../route/router';
 import { settings } from '../../settings';
 import { dashboardAddress } from '../../text/dashboard';
-import { worst } from '../../text/health';
+import { count } from '../../text/numbers';
 import { NotFound } from '../NotFound';
+import { dnsFact } from './dnsFact';
 import { InstanceList } from './InstanceList';
 import { combinedHealth, instanceRow } from './instanceRows';
 import { Metrics } from './metrics/Metrics';
 import { NamedProblem } from './NamedProblem';
+import { PartialResults } from './PartialResults';
 import { ServiceTags, tagCounts } from './ServiceTags';
+import { stateOf } from './serviceState';
 
 /** The service mesh tabs of Consul's UI. */
 const MESH_TABS = ['topology', 'intentions', 'routing', 'services', 'upstreams'];
@@ -32,13 +36,14 @@ export function Service(): JSX.Element {
     const dc = useDatacenter();
     const { segments } = useAddress();
     const [, name = '', tab = ''] = segments;
-    const { value, error } = useLive<readonly Instance[]>(
+    const { value, isFiltered, error } = useLive<readonly Instance[]>(
         withQuery(`/v1/health/service/${encodeURIComponent(name)}`, { dc }),
     );
     const rows = useMemo(() => (value ?? []).map(instanceRow), [value]);
     const tags = useMemo(() => tagCounts(rows), [rows]);
     const failing = useMemo(() => rows.flatMap((row) => row.worst ?? []), [rows]);
     const causes = useCauses(withQuery('/v1/praetor/explain/health', { dc, service: name }), failing);
+    const state = stateOf(rows.map(combinedHealth));
     const current = tab || 'instances';
     if (MESH_TABS.includes(current)) {
         return (
@@ -54,7 +59,9 @@ export function Service(): JSX.Element {
         <Page
             title={name}
             parent={PARENT}
-            beside={rows.length > 0 && <Status health={worst(rows.map(combinedHealth))} />}
+            beside={
+                rows.length > 0 && <Status health={error || (isFiltered && state === 'passing') ? 'unknown' : state} />
+            }
             actions={<Dashboard datacenter={dc} name={name} />}
         >
             {error && <NamedProblem error={error} name={name} />}
@@ -62,6 +69,16 @@ export function Service(): JSX.Element {
             {value?.length === 0 && <Gone />}
             {rows.length > 0 && (
                 <>
+                    {isFiltered && <PartialResults what="instances" />}
+                    <FactRow
+                        facts={[
+                            [
+                                'Passing',
+                                `${count(rows.filter((row) => combinedHealth(row) === 'passing').length)} of ${count(rows.length)}`,
+                            ],
+                            dnsFact('service', name, dc),
+                        ]}
+                    />
                     <Tabs
                         base={pathOf('services', name)}
                         current={current}

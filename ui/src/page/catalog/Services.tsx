@@ -10,8 +10,10 @@ import { Tags } from '../../part/Tags';
 import { Visible } from '../../part/Visible';
 import { pathOf } from '../../route/address';
 import { useParameter } from '../../route/router';
+import { causeOf } from '../../text/checks';
 import { count } from '../../text/numbers';
 import { splitFilter } from '../../text/serverFilter';
+import { PartialResults } from './PartialResults';
 import { isFrom, isOfKind, nameOf, SERVICE_ORDERS, type ServiceRow } from './serviceRows';
 import { HEALTHS, isAmong, useRows } from './useRows';
 import { useServices } from './useServices';
@@ -20,7 +22,7 @@ import './catalog.css';
 const COLUMNS: readonly Column<ServiceRow>[] = [
     {
         name: 'Service',
-        width: 'minmax(0, 5fr)',
+        width: 'minmax(0, 3fr)',
         sort: 'Name',
         cell: (service) => (
             <>
@@ -33,15 +35,12 @@ const COLUMNS: readonly Column<ServiceRow>[] = [
     },
     {
         name: 'Health',
-        width: '112px',
+        width: '124px',
         sort: 'Status',
         onPhone: true,
         cell: (service) => (
             <>
-                <Status health={service.health} />
-                <span class="line on-phone">
-                    <Count {...service} />
-                </span>
+                <Status health={service.state} />
             </>
         ),
     },
@@ -51,8 +50,48 @@ const COLUMNS: readonly Column<ServiceRow>[] = [
         sort: 'Instances',
         cell: (service) => <Count {...service} />,
     },
-    { name: 'Tags', width: 'minmax(0, 4fr)', cell: (service) => <Tags tags={service.tags} room={38} /> },
 ];
+
+const TAGS: Column<ServiceRow> = {
+    name: 'Tags',
+    width: 'minmax(0, 3fr)',
+    cell: (service) => <Tags tags={service.tags} room={28} />,
+};
+
+const CAUSE: Column<ServiceRow> = {
+    name: 'Cause',
+    width: 'minmax(0, 5fr)',
+    cell: ({ cause }) =>
+        cause && (
+            <span class="soft" title={cause.Output}>
+                <Visible text={causeOf(cause)} />
+            </span>
+        ),
+};
+
+const HEALTHY_COLUMNS = [...COLUMNS, TAGS];
+const FAILING_COLUMNS = [...COLUMNS, CAUSE, TAGS];
+
+function detailOf(service: ServiceRow): JSX.Element {
+    return (
+        <>
+            <Count {...service} /> passing
+            {service.cause && (
+                <>
+                    {' '}
+                    · <Visible text={causeOf(service.cause)} />
+                </>
+            )}
+        </>
+    );
+}
+
+const SERVICE_HEALTHS = [
+    ...HEALTHS.slice(0, 2),
+    ['down', 'Down'],
+    ['degraded', 'Degraded'],
+    ...HEALTHS.slice(2),
+] as const;
 
 /** Shows a service's kind and external source, if it has either. */
 function Origin({ service }: { service: ServiceRow }): JSX.Element | null {
@@ -64,12 +103,12 @@ function Origin({ service }: { service: ServiceRow }): JSX.Element | null {
     );
 }
 
-function Count({ health, instances, passing }: ServiceRow): JSX.Element {
+function Count({ state, instances, passing }: ServiceRow): JSX.Element {
     if (instances === 0) {
         return <span class="soft">none</span>;
     }
     return (
-        <span class={passing < instances ? `short ${health}` : undefined}>
+        <span class={passing < instances ? `short ${state}` : undefined}>
             {count(passing)} <span class="soft">of {count(instances)}</span>
         </span>
     );
@@ -85,7 +124,7 @@ const propertiesOf = (service: ServiceRow) => ({
     kind: [service.kind],
 });
 
-/** Lists all services with their worst health and the number of passing instances. */
+/** Lists all services with their state, its cause and the number of passing instances. */
 export function Services(): JSX.Element {
     const [filter] = useParameter('filter');
     const [status] = useParameter('status');
@@ -93,30 +132,41 @@ export function Services(): JSX.Element {
     const [source] = useParameter('source');
     const sort = useParameter('sort', 'Status:asc');
     const { serverExpression, rest } = splitFilter(filter, 'Service.Meta');
-    const { rows, error } = useServices(serverExpression);
+    const { rows, isFiltered, error } = useServices(serverExpression);
     const isWanted = useCallback(
         (row: ServiceRow) =>
-            isAmong(row.health, status) &&
+            (isAmong(row.health, status) || isAmong(row.state, status)) &&
             kind.split(',').some((each) => isOfKind(row, each)) &&
             source.split(',').some((each) => isFrom(row, each)),
         [status, kind, source],
     );
     const shown = useRows({ rows, filter: rest, propertiesOf, orders: SERVICE_ORDERS, sort: sort[0], isWanted });
+    const hasFailures = rows?.some((row) => row.state !== 'passing');
     const total = rows?.filter((row) => isOfKind(row, '')).length;
     return (
         <Page title="Services">
             <Search hint="by name, tag:blue, meta.team:shop" shown={shown.length} {...(total && { total })}>
-                <Choice name="Health" parameter="status" options={HEALTHS} />
+                <Choice name="Health" parameter="status" options={SERVICE_HEALTHS} />
                 <Choice name="Kind" parameter="kind" options={KINDS} />
                 <Sources rows={rows} />
             </Search>
             {error && <Problem error={error} />}
+            {isFiltered && rows?.length !== 0 && <PartialResults what="services or nodes" />}
             {rows === undefined && !error && <Loading />}
             {rows !== undefined && shown.length === 0 && (
                 <NoService isFiltered={rows.length > 0 || serverExpression !== undefined} />
             )}
             {shown.length > 0 && (
-                <List label="Services" rows={shown} columns={COLUMNS} keyOf={keyOf} to={addressOfService} sort={sort} />
+                <List
+                    label="Services"
+                    rows={shown}
+                    columns={hasFailures ? FAILING_COLUMNS : HEALTHY_COLUMNS}
+                    heightOnPhone={hasFailures ? 76 : 60}
+                    detailOnPhone={detailOf}
+                    keyOf={keyOf}
+                    to={addressOfService}
+                    sort={sort}
+                />
             )}
         </Page>
     );

@@ -3,15 +3,12 @@ import { Instance } from './Instance';
 import { Intentions, Peers } from './meshPages';
 import { Node } from './Node';
 import { Nodes } from './Nodes';
-import { Overview } from './Overview';
 import { Service } from './Service';
 import { Services } from './Services';
 
 /** Returns the service or node page for a path, or undefined if there is none. */
 export function catalogPage([section, name = '', part, node = '']: readonly string[]): ComponentType | undefined {
     switch (section) {
-        case 'overview':
-            return Overview;
         case 'services':
             return name === '' ? Services : part === 'instances' && node !== '' ? Instance : Service;
         case 'nodes':

@@ -1,7 +1,7 @@
-import type { Health, ServiceSummary } from '../../api/records';
-import { byUrgency } from '../../text/health';
+import type { Check, Health, ServiceSummary } from '../../api/records';
+import { type Diagnosis, diagnose, type FailingChecks, indexChecks, STATES } from './serviceState';
 
-export interface ServiceRow {
+export interface ServiceRow extends Diagnosis {
     readonly name: string;
     readonly kind: string;
     readonly health: Health;
@@ -9,35 +9,46 @@ export interface ServiceRow {
     readonly passing: number;
     readonly tags: readonly string[];
     readonly nodes: readonly string[];
+    /** The nodes with an instance that is not passing. */
+    readonly failingNodes: readonly string[];
     readonly sources: readonly string[];
     readonly isInMesh: boolean;
 }
 
 const PROXY = 'connect-proxy';
 
+const PASSING: Diagnosis = { state: 'passing', cause: undefined };
+
 /**
  * Joins the summary of all services with the more recent summary of instances that are not passing. Only the latter
  * counts those instances, and it reflects health changes first. Pure.
  */
-export function serviceRows(all: readonly ServiceSummary[], failing: readonly ServiceSummary[]): readonly ServiceRow[] {
+export function serviceRows(
+    all: readonly ServiceSummary[],
+    failing: readonly ServiceSummary[],
+    checks: readonly Check[] = [],
+): readonly ServiceRow[] {
+    const indexed = indexChecks(checks);
     const failed = new Map(failing.map((service) => [service.Name, service]));
     const known = new Set(all.map((service) => service.Name));
     return [...all, ...failing.filter((service) => !known.has(service.Name))].map((service) =>
-        rowOf(service, failed.get(service.Name)),
+        rowOf(service, failed.get(service.Name), indexed),
     );
 }
 
-function rowOf(service: ServiceSummary, failed: ServiceSummary | undefined): ServiceRow {
+function rowOf(service: ServiceSummary, failed: ServiceSummary | undefined, checks: FailingChecks): ServiceRow {
     const failures = failed?.InstanceCount ?? 0;
     const instances = Math.max(service.InstanceCount, failures);
     return {
         name: service.Name,
         kind: service.Kind ?? '',
         health: failed === undefined ? 'passing' : failed.ChecksCritical > 0 ? 'critical' : 'warning',
+        ...(failed ? diagnose(failed, instances, checks) : PASSING),
         instances,
         passing: instances - failures,
         tags: service.Tags ?? [],
         nodes: service.Nodes ?? [],
+        failingNodes: failed?.Nodes ?? [],
         sources: (service.ExternalSources ?? []).filter((source) => source !== ''),
         isInMesh: Boolean(service.ConnectedWithProxy || service.ConnectedWithGateway || service.ConnectNative),
     };
@@ -70,7 +81,8 @@ const failingShare = (row: ServiceRow) => (row.instances === 0 ? 0 : 1 - row.pas
 /** Comparators by their name in the `sort` parameter. */
 export const SERVICE_ORDERS: Readonly<Record<string, (a: ServiceRow, b: ServiceRow) => number>> = {
     Name: byName,
-    Status: (a, b) => byUrgency(a.health, b.health) || failingShare(b) - failingShare(a) || byName(a, b),
+    Status: (a, b) =>
+        STATES.indexOf(a.state) - STATES.indexOf(b.state) || failingShare(b) - failingShare(a) || byName(a, b),
     Instances: (a, b) => a.instances - b.instances || byName(a, b),
 };
 

@@ -6,6 +6,7 @@ import { useFetched } from '../../api/useFetched';
 import { useDatacenter } from '../../route/router';
 import { settings } from '../../settings';
 import { type NodeRow, nodeRows, versionOf } from './nodeRows';
+import { failingChecksPath, servicesPath } from './useServices';
 
 interface Server {
     readonly Node: string;
@@ -20,10 +21,10 @@ interface Member {
 
 interface Nodes {
     readonly rows: readonly NodeRow[] | undefined;
+    /** Whether ACLs hid some results. */
+    readonly isFiltered: boolean;
     readonly error: ApiError | undefined;
 }
-
-const NOT_PASSING = 'Status != "passing"';
 
 /**
  * Watches all nodes and their health. The combined endpoint returns 35 MB per change for 2,000 nodes with 20,000
@@ -32,13 +33,9 @@ const NOT_PASSING = 'Status != "passing"';
 export function useNodes(): Nodes {
     const dc = useDatacenter();
     const nodes = useLive<readonly Node[]>(withQuery('/v1/catalog/nodes', { dc }));
-    const checks = useLive<readonly Check[]>(withQuery('/v1/health/state/any', { dc, filter: NOT_PASSING }));
+    const checks = useLive<readonly Check[]>(failingChecksPath(dc));
     const isReady = nodes.value !== undefined && checks.value !== undefined;
-    const services = useFetched<readonly ServiceSummary[]>(
-        isReady ? withQuery('/v1/internal/ui/services', { dc }) : undefined,
-        checks,
-        10,
-    );
+    const services = useFetched<readonly ServiceSummary[]>(isReady ? servicesPath(dc) : undefined, checks, 10);
     const leader = useLeader(dc);
     const versions = useVersions(dc, nodes.value);
     const rows = useMemo(
@@ -48,7 +45,7 @@ export function useNodes(): Nodes {
                 : undefined,
         [nodes.value, checks.value, services, leader, versions],
     );
-    return { rows, error: nodes.error ?? checks.error };
+    return { rows, isFiltered: Boolean(nodes.isFiltered || checks.isFiltered), error: nodes.error ?? checks.error };
 }
 
 /** Returns the leader's node name. */

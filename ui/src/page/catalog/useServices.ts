@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { type ApiError, withQuery } from '../../api/client';
 import { useLive } from '../../api/live';
-import type { ServiceSummary } from '../../api/records';
-import { useFetched } from '../../api/useFetched';
+import type { Check, ServiceSummary } from '../../api/records';
+import { useFetchedOrError } from '../../api/useFetched';
 import { useKept } from '../../part/useKept';
 import { useDatacenter } from '../../route/router';
 import { both } from '../../text/serverFilter';
@@ -10,10 +10,20 @@ import { type ServiceRow, serviceRows } from './serviceRows';
 
 interface Services {
     readonly rows: readonly ServiceRow[] | undefined;
+    /** All checks that are not passing. */
+    readonly checks: readonly Check[] | undefined;
+    /** Whether ACLs hid some results. */
+    readonly isFiltered: boolean;
     readonly error: ApiError | undefined;
 }
 
-const PATH = '/v1/internal/ui/services';
+export const servicesPath = (dc: string, filter?: string) => withQuery('/v1/internal/ui/services', { dc, filter });
+
+export const failingServicesPath = (dc: string, filter?: string) =>
+    servicesPath(dc, both(filter, 'Checks.Status != "passing"'));
+
+export const failingChecksPath = (dc: string) =>
+    withQuery('/v1/health/state/any', { dc, filter: 'Status != "passing"' });
 
 /** With this many services, the full list is reloaded less often. A list of 5,000 services is 3 MB. */
 const MANY = 1000;
@@ -25,11 +35,10 @@ const MANY = 1000;
 export function useServices(condition: string | undefined): Services {
     const dc = useDatacenter();
     const [isLarge, setLarge] = useState(false);
-    const failing = useLive<readonly ServiceSummary[]>(
-        withQuery(PATH, { dc, filter: both(condition, 'Checks.Status != "passing"') }),
-    );
-    const all = useFetched<readonly ServiceSummary[]>(
-        withQuery(PATH, { dc, filter: condition }),
+    const failing = useLive<readonly ServiceSummary[]>(failingServicesPath(dc, condition));
+    const checks = useLive<readonly Check[]>(failingChecksPath(dc));
+    const { value: all, error } = useFetchedOrError<readonly ServiceSummary[]>(
+        servicesPath(dc, condition),
         failing,
         isLarge ? 5 : 1,
     );
@@ -39,8 +48,13 @@ export function useServices(condition: string | undefined): Services {
         }
     }, [all]);
     const rows = useMemo(
-        () => (all && failing.value ? serviceRows(all, failing.value) : undefined),
-        [all, failing.value],
+        () => (all && failing.value ? serviceRows(all, failing.value, checks.value) : undefined),
+        [all, failing.value, checks.value],
     );
-    return { rows: useKept(rows, failing.error?.isDenied ?? false), error: failing.error };
+    return {
+        rows: useKept(rows, failing.error?.isDenied ?? false),
+        checks: checks.value,
+        isFiltered: Boolean(failing.isFiltered || checks.isFiltered),
+        error: failing.error ?? checks.error ?? error,
+    };
 }

@@ -1,15 +1,17 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { ApiError } from '../../api/client';
 import { readKeys } from '../../api/keys';
 import type { KeyPair } from '../../api/records';
 import { CodeView } from '../../part/code/CodeView';
 import { Problem } from '../../part/Problem';
+import { Reveal } from '../../part/Reveal';
 import { Visible } from '../../part/Visible';
 import { valuePath } from '../../route/address';
 import { Link, useDatacenter } from '../../route/router';
 import { fromBase64, sizeText, textOf } from '../../text/bytes';
 import { guessFormat } from '../../text/guessFormat';
+import { maskSecrets } from '../../text/secrets';
 import './FolderValues.css';
 
 interface FolderValuesProps {
@@ -71,7 +73,10 @@ function keysIn(keys: readonly string[], folder: string): readonly string[] {
 
 function Preview({ folder, pair }: { folder: string; pair: KeyPair }): JSX.Element {
     const bytes = fromBase64(pair.Value ?? '');
-    const text = textOf(bytes);
+    const stored = textOf(bytes);
+    const masked = useMemo(() => stored && maskSecrets(pair.Key, stored), [pair.Key, stored]);
+    const [isRevealed, setRevealed] = useState(false);
+    const text = isRevealed ? stored : (masked ?? stored);
     const start = text?.slice(0, CHARACTERS).split('\n').slice(0, LINES).join('\n');
     const name = pair.Key.slice(folder.length);
     return (
@@ -79,6 +84,7 @@ function Preview({ folder, pair }: { folder: string; pair: KeyPair }): JSX.Eleme
             <header class="row">
                 <Link to={valuePath(pair.Key)}>{name === '' ? pair.Key : <Visible text={name} />}</Link>
                 {pair.Session && <span class="tag">locked</span>}
+                {masked && <Reveal what={name} isRevealed={isRevealed} onChange={setRevealed} />}
                 <span class="soft push">{sizeText(bytes.length)}</span>
             </header>
             {text === undefined && <p class="soft">Binary data</p>}

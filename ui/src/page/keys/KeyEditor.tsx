@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { changeKey } from '../../api/keyChanges';
 import { readKeys } from '../../api/keys';
 import type { KeyPair } from '../../api/records';
@@ -12,6 +12,7 @@ import { toBase64 } from '../../text/bytes';
 import { ConcurrentChange } from './ConcurrentChange';
 import { Crumbs } from './Crumbs';
 import { DraftEditor } from './DraftEditor';
+import { jsonErrorIn } from './jsonErrorIn';
 import { Lock } from './Lock';
 import { Merge } from './Merge';
 import { Review } from './Review';
@@ -33,7 +34,7 @@ export function KeyEditor({ name, stored, isDeleted }: KeyEditorProps): JSX.Elem
     const draft = useDraft(stored);
     const { base, before, flags, isChanged, resetTo } = draft;
     const [format, chooseFormat] = useFormat(name, before.text ?? '');
-    const [step, setStep] = useState<'edit' | 'review' | 'merge'>('edit');
+    const [step, setStep] = useState<'edit' | 'review' | 'merge' | 'merged'>('edit');
     const [isSaving, setSaving] = useState(false);
     const release = useUnsaved(isChanged);
     // A new version that arrives while saving is our own write.
@@ -67,7 +68,15 @@ export function KeyEditor({ name, stored, isDeleted }: KeyEditorProps): JSX.Elem
             go(valuePath(name));
         }
     };
-    useSaveKey(() => (step === 'review' ? void save(true) : review()));
+    useSaveKey(() => (step === 'review' && !jsonErrorIn(format, draft.text) ? void save(true) : review()));
+
+    // “Merge and save” has to wait for the render in which the draft holds the merged text.
+    // biome-ignore lint/correctness/useExhaustiveDependencies: runs once on entering the step
+    useEffect(() => {
+        if (step === 'merged') {
+            jsonErrorIn(format, draft.text) ? setStep('review') : void save(false);
+        }
+    }, [step]);
     return (
         <Page
             title={name.slice(folderOf(name).length) || name}
@@ -101,7 +110,9 @@ export function KeyEditor({ name, stored, isDeleted }: KeyEditorProps): JSX.Elem
                     onClose={() => setStep('edit')}
                 />
             )}
-            {step === 'merge' && theirs && <Merge draft={draft} theirs={theirs} onClose={() => setStep('edit')} />}
+            {step === 'merge' && theirs && (
+                <Merge draft={draft} theirs={theirs} onSave={() => setStep('merged')} onClose={() => setStep('edit')} />
+            )}
         </Page>
     );
 }

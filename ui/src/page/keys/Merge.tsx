@@ -11,11 +11,13 @@ import type { Draft } from './useDraft';
 interface MergeProps {
     readonly draft: Draft;
     readonly theirs: KeyPair;
+    /** Saves the draft, which now holds the merged text. */
+    readonly onSave: () => void;
     readonly onClose: () => void;
 }
 
-/** Resolves an edit conflict. The user takes one version or picks a side for each change. Does not save. */
-export function Merge({ draft, theirs, onClose }: MergeProps): JSX.Element {
+/** Resolves an edit conflict. The user takes one version or picks a side for each change. */
+export function Merge({ draft, theirs, onSave, onClose }: MergeProps): JSX.Element {
     const { before, text: mine, resetTo, rebaseOn } = draft;
     const their = useMemo(() => contentOf(fromBase64(theirs.Value ?? '')), [theirs]);
     const parts = useMemo(
@@ -64,11 +66,24 @@ export function Merge({ draft, theirs, onClose }: MergeProps): JSX.Element {
                 {parts && (
                     <button
                         type="button"
-                        class="button main"
-                        data-focus
+                        class={conflicts > 0 ? 'button main' : 'button'}
+                        data-focus={conflicts > 0 || undefined}
                         onClick={close(() => rebaseOn(theirs, mergedText(parts, takesTheirs)))}
                     >
-                        Merge selected
+                        Merge and edit
+                    </button>
+                )}
+                {parts && conflicts === 0 && (
+                    <button
+                        type="button"
+                        class="button main"
+                        data-focus
+                        onClick={() => {
+                            rebaseOn(theirs, mergedText(parts, takesTheirs));
+                            onSave();
+                        }}
+                    >
+                        Merge and save
                     </button>
                 )}
             </footer>

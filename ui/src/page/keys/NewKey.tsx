@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { ApiError } from '../../api/client';
 import { changeKey } from '../../api/keyChanges';
+import { confirm } from '../../part/dialogs';
 import { attempt } from '../../part/notices';
 import { Page } from '../../part/Page';
 import { useUnsaved } from '../../part/useUnsaved';
@@ -11,6 +12,7 @@ import { toBase64 } from '../../text/bytes';
 import { visible } from '../../text/visible';
 import { Crumbs } from './Crumbs';
 import { DraftEditor } from './DraftEditor';
+import { jsonErrorIn } from './jsonErrorIn';
 import { useDraft } from './useDraft';
 import { useFormat } from './useFormat';
 import { useSaveKey } from './useSaveKey';
@@ -30,6 +32,18 @@ export function NewKey({ folder }: { folder: string }): JSX.Element {
     const save = async () => {
         if (name === '' || name === folder) {
             field.current?.focus();
+            return;
+        }
+        const error = isFolder ? undefined : jsonErrorIn(format, draft.text);
+        if (
+            error &&
+            !(await confirm({
+                title: 'Invalid JSON',
+                text: `Line ${error.line}, column ${error.column}: ${error.text}`,
+                action: 'Save invalid JSON',
+                danger: true,
+            }))
+        ) {
             return;
         }
         const write = { key: name, value: toBase64(draft.bytes()), flags: draft.flags, index: 0 };

@@ -3,8 +3,8 @@ import { useMemo } from 'preact/hooks';
 import { DiffView } from '../../part/code/DiffView';
 import { Dialog } from '../../part/dialogs';
 import { sizeText, textOf } from '../../text/bytes';
-import { findJsonError } from '../../text/json';
 import type { Format } from '../../text/languages';
+import { jsonErrorIn } from './jsonErrorIn';
 import type { Draft } from './useDraft';
 
 interface ReviewProps {
@@ -23,7 +23,7 @@ export function Review({ draft, format, isSaving, onSave, onClose }: ReviewProps
     const after = useMemo(bytes, []);
     const [old, next] = useMemo(() => [textOf(before.original), textOf(after)], [before, after]);
     const oldFlags = String(base?.Flags ?? 0);
-    const error = useMemo(() => (format === 'json' && next ? findJsonError(next) : undefined), [format, next]);
+    const error = useMemo(() => jsonErrorIn(format, next), [format, next]);
     return (
         <Dialog title="Review changes" onClose={onClose} wide>
             {draft.flags !== oldFlags && (
@@ -49,12 +49,31 @@ export function Review({ draft, format, isSaving, onSave, onClose }: ReviewProps
                 </p>
             )}
             <footer class="row dialog-foot">
-                <button type="button" class="button" disabled={isSaving} onClick={() => onSave(true)}>
-                    Save and keep editing <kbd>Ctrl</kbd> <kbd>S</kbd>
-                </button>
-                <button type="button" class="button main" data-focus disabled={isSaving} onClick={() => onSave(false)}>
-                    Save
-                </button>
+                {error ? (
+                    <>
+                        <button type="button" class="button danger" disabled={isSaving} onClick={() => onSave(false)}>
+                            Save invalid JSON
+                        </button>
+                        <button type="button" class="button main" data-focus onClick={onClose}>
+                            Back to editing
+                        </button>
+                    </>
+                ) : (
+                    <>
+                        <button type="button" class="button" disabled={isSaving} onClick={() => onSave(true)}>
+                            Save and keep editing <kbd>Ctrl</kbd> <kbd>S</kbd>
+                        </button>
+                        <button
+                            type="button"
+                            class="button main"
+                            data-focus
+                            disabled={isSaving}
+                            onClick={() => onSave(false)}
+                        >
+                            Save
+                        </button>
+                    </>
+                )}
             </footer>
         </Dialog>
     );

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { Visible } from '../../part/Visible';
 import { keyPath, valuePath } from '../../route/address';
 import { Link } from '../../route/router';
+import { maskExcerpt } from '../../text/secrets';
 import './SearchResults.css';
 import type { KeySearch, Match } from './useKeySearch';
 
@@ -15,11 +16,14 @@ export function SearchResults({ text, search }: { text: string; search: KeySearc
                 {matches.map((match) => (
                     <li key={`${match.Kind}${match.Name}`}>
                         <Link to={pathOf(match)}>
-                            <Visible text={match.Name} marked={match.Kind === 'key' ? text : ''} />
+                            <Visible text={match.Name} marked={text} />
                         </Link>
-                        {match.Text && (
+                        {match.Kind === 'value' && (
                             <p class="mono">
-                                <Visible text={match.Text.replace(/\s+/g, ' ').trim()} marked={text} />
+                                <Visible
+                                    text={maskExcerpt(match.Name, match.Text).replace(/\s+/g, ' ').trim()}
+                                    marked={text}
+                                />
                             </p>
                         )}
                     </li>

@@ -1,5 +1,5 @@
 import type { JSX, TargetedKeyboardEvent } from 'preact';
-import { useCallback, useEffect, useMemo, useState } from 'preact/hooks';
+import { useCallback, useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { readLevel } from '../../api/keys';
 import { Icon } from '../../part/Icon';
 import { notifyError } from '../../part/notices';
@@ -43,6 +43,17 @@ export function Tree({ folder, level }: TreeProps): JSX.Element {
         }
     }, [above, folder, load]);
 
+    const tree = useRef<HTMLElement>(null);
+    const scrolledTo = useRef<string>(undefined);
+    // Runs after every render, because the row appears only when all of its ancestors have loaded.
+    useEffect(() => {
+        const row = tree.current?.querySelector('.current');
+        if (tree.current && row && scrolledTo.current !== folder) {
+            scrolledTo.current = folder;
+            scrollToRow(tree.current, row);
+        }
+    });
+
     const toggle = (each: string) => {
         const isOpening = !open.has(each);
         const next = new Set(open);
@@ -54,9 +65,10 @@ export function Tree({ folder, level }: TreeProps): JSX.Element {
     };
     const branch = (parent: string): JSX.Element | null => {
         const folders = known.get(parent) ?? [];
+        const shown = folders.filter((each, index) => index < MAX_ITEMS || folder.startsWith(each));
         return folders.length === 0 ? null : (
             <ul>
-                {folders.slice(0, MAX_ITEMS).map((each) => (
+                {shown.map((each) => (
                     <li key={each}>
                         <div class={each === folder ? 'tree-row current' : 'tree-row'} data-folder={each}>
                             <button
@@ -79,8 +91,8 @@ export function Tree({ folder, level }: TreeProps): JSX.Element {
                         {open.has(each) && branch(each)}
                     </li>
                 ))}
-                {folders.length > MAX_ITEMS && (
-                    <li class="tree-more soft">and {(folders.length - MAX_ITEMS).toLocaleString('en')} more</li>
+                {folders.length > shown.length && (
+                    <li class="tree-more soft">and {(folders.length - shown.length).toLocaleString('en')} more</li>
                 )}
             </ul>
         );
@@ -100,7 +112,7 @@ export function Tree({ folder, level }: TreeProps): JSX.Element {
         event.preventDefault();
     };
     return (
-        <nav class="tree card no-print" aria-label="Folders" onKeyDown={press}>
+        <nav ref={tree} class="tree card no-print" aria-label="Folders" onKeyDown={press}>
             <div class={folder === '' ? 'tree-row current' : 'tree-row'}>
                 <Link to={keyPath({ action: 'folder', key: '' })} aria-current={folder === '' ? 'page' : undefined}>
                     Keys
@@ -109,6 +121,16 @@ export function Tree({ folder, level }: TreeProps): JSX.Element {
             {branch('')}
         </nav>
     );
+}
+
+/** Centers a row that is out of view. Unlike `scrollIntoView`, this leaves the page itself where it is. */
+function scrollToRow(tree: HTMLElement, row: Element): void {
+    const { top, bottom } = tree.getBoundingClientRect();
+    const visibleBottom = Math.min(bottom, window.innerHeight);
+    const place = row.getBoundingClientRect();
+    if (place.top < top || place.bottom > visibleBottom) {
+        tree.scrollTop += place.top - (top + visibleBottom) / 2;
+    }
 }
 
 function foldersIn(keys: readonly string[], folder: string): readonly string[] {

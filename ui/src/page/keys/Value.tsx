@@ -4,7 +4,9 @@ import { Copy } from '../../part/Copy';
 import { CodeView } from '../../part/code/CodeView';
 import { Hex } from '../../part/code/Hex';
 import { MAX_HIGHLIGHTED } from '../../part/code/painter';
+import { Reveal } from '../../part/Reveal';
 import { findJsonError, formatJson } from '../../text/json';
+import { hasSecretName, MASK, maskSecrets } from '../../text/secrets';
 import { FormatChoice } from './FormatChoice';
 import { useFormat } from './useFormat';
 import './Value.css';
@@ -23,13 +25,31 @@ export function Value({ name, bytes, text }: ValueProps): JSX.Element {
         return <p class="value-empty soft">The value is empty.</p>;
     }
     if (text === undefined) {
-        return <Hex bytes={bytes} />;
+        return <Binary name={name} bytes={bytes} />;
     }
-    return <Text name={name} text={text} />;
+    return <Text name={name} stored={text} />;
 }
 
-function Text({ name, text }: { name: string; text: string }): JSX.Element {
-    const [format, choose] = useFormat(name, text);
+function Binary({ name, bytes }: { name: string; bytes: Uint8Array }): JSX.Element {
+    const [isRevealed, setRevealed] = useState(false);
+    const isSecret = hasSecretName(name);
+    return (
+        <>
+            {isSecret && (
+                <div class="value-bar row">
+                    <Reveal what="value" isRevealed={isRevealed} onChange={setRevealed} />
+                </div>
+            )}
+            {isSecret && !isRevealed ? <p class="value-empty">{MASK}</p> : <Hex bytes={bytes} />}
+        </>
+    );
+}
+
+function Text({ name, stored }: { name: string; stored: string }): JSX.Element {
+    const [format, choose] = useFormat(name, stored);
+    const masked = useMemo(() => maskSecrets(name, stored), [name, stored]);
+    const [isRevealed, setRevealed] = useState(false);
+    const text = isRevealed ? stored : (masked ?? stored);
     const [isAsStored, setAsStored] = useState(false);
     // Applications often store JSON on a single line.
     const formatted = useMemo(
@@ -58,8 +78,9 @@ function Text({ name, text }: { name: string; text: string }): JSX.Element {
                     <span class="soft">Large value: highlighting and line numbers are off.</span>
                 )}
                 {text.includes('\r\n') && <span class="soft">Windows line endings</span>}
-                <div class="push">
-                    <Copy text={text} what="value" />
+                <div class="row push">
+                    {masked && <Reveal what="value" isRevealed={isRevealed} onChange={setRevealed} />}
+                    <Copy text={stored} what="value" />
                 </div>
             </div>
             <CodeView text={isFormatted ? formatted : text} format={format} />

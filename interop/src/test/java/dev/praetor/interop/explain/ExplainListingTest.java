@@ -48,7 +48,8 @@ final class ExplainListingTest {
         String line = command.group(1).replaceAll("\\\\(.)", "$1");
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", line).redirectErrorStream(true);
         shell.environment().putAll(agent.environment());
-        shell.environment().merge("PATH", Executable.root().toString(), (path, root) -> root + ":" + path);
+        shell.environment()
+                .merge("PATH", Path.of(Executable.path()).getParent().toString(), (path, root) -> root + ":" + path);
         Process process = shell.start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as("%s: %s", line, printed).isZero();

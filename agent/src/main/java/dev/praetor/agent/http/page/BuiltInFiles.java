@@ -56,7 +56,8 @@ final class BuiltInFiles {
         Path root;
         try {
             URI place = document.toURI();
-            root = Path.of(place).resolveSibling("");
+            // Files.walk would find nothing in a directory that is a symbolic link.
+            root = Path.of(place).resolveSibling("").toRealPath();
         } catch (URISyntaxException e) {
             throw new IOException(e);
         }

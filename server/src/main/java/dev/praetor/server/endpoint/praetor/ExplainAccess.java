@@ -46,9 +46,6 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
     @Override
     public Reply<RpcResponse<List<ExplainedAccess>>> call(ExplainAccessRequest request, Permissions permissions) {
         boolean own = request.accessorId().isEmpty();
-        if (!own) {
-            permissions.require(Resource.ACL, Access.READ);
-        }
         List<ACLAuthorizationRequest> requests = request.requests() == null ? List.of() : request.requests();
         try {
             ExplainLimits.check(requests);

@@ -42,7 +42,6 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
 
     @Override
     public Reply<RpcResponse<IndexedListingExplanation>> call(ExplainListingRequest request, Permissions permissions) {
-        permissions.require(Resource.NODE, Access.READ, request.node());
         Member member = member(request.node());
         Reply<Duration> remembered = member == null ? Reply.of(Duration.ZERO) : lan.untilForgotten(member.name());
         return remembered.then(left -> watches.once(

@@ -1,0 +1,104 @@
+import type { Page } from '@playwright/test';
+import { READER, ROOT } from '../data/access';
+import { instance, register } from '../data/catalog';
+import { fillIncident } from '../data/incident';
+import { checkAppearance, fitsInAllWidths } from '../support/appearance';
+import { expect, logIn, test } from '../support/test';
+
+const verdict = (page: Page) => page.getByRole('region', { name: 'Verdict' });
+
+test('an incident among 200 services is summed up and explained', async ({ page, launch }) => {
+    // Dev mode would sync every change of a check's output at once.
+    const agent = await launch({ node: 'server-1', configuration: 'check_update_interval = "5m"' });
+    await agent.ready();
+    const stop = await fillIncident(agent);
+    try {
+        await page.goto(`${agent.url}/ui/`);
+        await expect(page).toHaveURL(/\/dc1\/overview$/);
+        await expect(verdict(page).getByRole('heading')).toHaveText('2 services are down');
+        await expect(verdict(page)).toContainText('24 services are degraded');
+        const causes = page.getByRole('list', { name: 'Causes' }).getByRole('listitem');
+        await expect(causes).toHaveText([
+            /Down.*orders-api.*503 Service Unavailable.*too many connections/,
+            /Down.*payments-api.*connection refused/i,
+            /app-104.*24 services.*100% full.*and 20 more/,
+        ]);
+        await expect(page.getByRole('list', { name: 'Servers' })).toBeInViewport();
+        await checkAppearance(page, 'incident-overview');
+
+        // The viewport is now a phone's.
+        const error = page.getByText(/^connection refused/i);
+        await expect(error).toBeInViewport({ ratio: 1 });
+
+        await verdict(page).getByRole('link', { name: '2 down' }).click();
+        await expect(page.getByRole('row', { name: /Down/ })).toHaveCount(2);
+        await expect(page.getByRole('row', { name: /Degraded/ })).toHaveCount(0);
+        await page.getByRole('combobox', { name: 'Health' }).selectOption('Any health');
+        await expect(page.getByRole('row', { name: /Degraded/ }).first()).toContainText(/2 of 3.*app-104: Disk space/);
+        await checkAppearance(page, 'incident-services');
+
+        await page.getByRole('link', { name: 'payments-api' }).click();
+        await expect(page.getByText('payments-api.service.dc1.consul')).toBeVisible();
+        await expect(error.filter({ visible: true })).toBeInViewport({ ratio: 1 });
+        await fitsInAllWidths(page, 'incident-service');
+
+        await page.goto(`${agent.url}/ui/dc1/services/orders-api/instances/server-1/orders-api`);
+        const output = page.getByRole('group', { name: /Output of Service/ });
+        await expect.poll(() => output.textContent()).toContain('Output:\n{\n  "status": "DOWN",\n');
+        await fitsInAllWidths(page, 'incident-instance');
+    } finally {
+        stop();
+    }
+});
+
+test('the overview gives no all-clear that the token cannot back up', async ({ page, aclAgent }) => {
+    const open = async (rules: string) => {
+        const Name = `partial-${crypto.randomUUID()}`;
+        await aclAgent.put('/v1/acl/policy', { Name, Rules: rules });
+        const { SecretID } = JSON.parse(await aclAgent.put('/v1/acl/token', { Policies: [{ Name }] }));
+        await logIn(page, SecretID);
+        await page.reload();
+    };
+    const title = verdict(page).getByRole('heading');
+    const services = 'service_prefix "" { policy = "read" }\n';
+    const nodes = 'node_prefix "" { policy = "read" }\n';
+    await register(aclAgent, instance('vault-1', 'vault', 'critical', 'sealed'));
+
+    await page.goto(`${aclAgent.url}/ui/dc1/overview`);
+    await expect(title).toHaveText('You cannot see any checks');
+    await expect(verdict(page).getByRole('button', { name: 'Log in' })).toBeVisible();
+    await checkAppearance(page, 'overview-logged-out');
+
+    await open(services);
+    await expect(verdict(page).getByRole('button', { name: 'Use another token' })).toBeVisible();
+    await expect(title).toHaveText('You cannot see any checks');
+    await open(nodes);
+    await expect(title).toContainText('your token cannot see all checks');
+    await open(`${services}${nodes}service "vault" { policy = "deny" }`);
+    await expect(title).toContainText('your token cannot see all checks');
+    await page.getByRole('link', { name: 'Services', exact: true }).click();
+    await expect(page.getByRole('note')).toContainText('Your token cannot read some services');
+
+    await logIn(page, READER);
+    await page.goto(`${aclAgent.url}/ui/dc1/overview`);
+    await expect(title).toHaveText('1 service is down');
+    await expect(page.getByRole('list', { name: 'Servers' })).toContainText('server-1');
+    await register(aclAgent, instance('vault-1', 'vault', 'passing'));
+    await expect(title).toHaveText('All checks are passing');
+    await checkAppearance(page, 'overview-passing');
+});
+
+test('a failed request withdraws the all-clear', async ({ page, aclAgent, watch }) => {
+    watch.expect(/status of 500/);
+    await logIn(page, ROOT);
+    await page.goto(`${aclAgent.url}/ui/dc1/overview`);
+    await expect(verdict(page)).toContainText('All checks are passing');
+    await page.route('**/v1/health/state/any*', (route) => route.fulfill({ status: 500, body: 'No cluster leader' }));
+    await register(aclAgent, instance('wake-1', 'wake', 'passing', crypto.randomUUID()));
+    await register(aclAgent, instance('wake-1', 'wake', 'warning'));
+    await register(aclAgent, instance('wake-1', 'wake', 'passing'));
+    await expect(verdict(page)).toContainText('Health is unknown');
+    await expect(page.getByRole('alert')).toContainText('No cluster leader');
+    await page.unrouteAll();
+    await expect(verdict(page)).toContainText('All checks are passing');
+});

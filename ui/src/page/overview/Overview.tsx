@@ -1,0 +1,80 @@
+import type { JSX } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { withQuery } from '../../api/client';
+import { useLive } from '../../api/live';
+import { Page } from '../../part/Page';
+import { Problem } from '../../part/Problem';
+import { useDatacenter } from '../../route/router';
+import { useSession } from '../../session/useSession';
+import { useServices } from '../catalog/useServices';
+import { Datacenters } from './Datacenters';
+import { IssueList } from './IssueList';
+import { issuesOf } from './issues';
+import './Overview.css';
+import { coverageOf, useAccess, useReports } from './reports';
+import { type Autopilot, Servers } from './Servers';
+import { VerdictCard } from './VerdictCard';
+import { overallVerdict, verdictOf } from './verdict';
+
+/** The start page: a verdict, the causes of all failures, the other datacenters and the servers. */
+export function Overview(): JSX.Element {
+    // Nothing that one token has read may support the verdict for another.
+    return <Content key={useSession()?.secret} />;
+}
+
+function Content(): JSX.Element {
+    const dc = useDatacenter();
+    const { rows, checks, isFiltered, error: readError } = useServices(undefined);
+    const access = useAccess(dc);
+    const autopilot = useLive<Autopilot>(
+        access.value?.readsOperator ? withQuery('/v1/operator/autopilot/state', { dc }) : undefined,
+    );
+    const issues = useMemo(() => rows && checks && issuesOf(checks, rows), [rows, checks]);
+    const coverage = access.value && coverageOf(access.value, isFiltered);
+    const unhealthyServers = Object.values(autopilot.value?.Servers ?? {}).filter((server) => !server.Healthy).length;
+    const error = readError ?? access.error;
+    const local = verdictOf(
+        rows && issues && coverage && { coverage, services: rows, issues, unhealthyServers },
+        error,
+    );
+
+    // The list is sorted by distance and is a new array in every response, so compare its contents.
+    const known = useLive<readonly string[]>('/v1/catalog/datacenters').value?.toSorted().join(' ');
+    const names = useMemo(() => known?.split(' ').filter((name) => name !== dc && name !== ''), [known, dc]);
+    const reports = useReports(names);
+    const others =
+        names && new Map(names.map((name) => [name, verdictOf(reports.get(name)?.value, reports.get(name)?.error)]));
+
+    return (
+        <Page title="Overview">
+            <VerdictCard
+                verdict={overallVerdict(dc, local, others)}
+                coverage={coverage}
+                services={error ? undefined : rows}
+            />
+            <div class="overview">
+                {others !== undefined && others.size > 0 && (
+                    <Datacenters verdicts={new Map([[dc, local], ...others])} reports={reports} />
+                )}
+                <section class="overview-issues">
+                    {error && <Problem error={error} />}
+                    {issues !== undefined && issues.length > 0 && (
+                        <>
+                            <h2>
+                                {error ? 'Last known causes' : 'Causes'} in {dc}
+                            </h2>
+                            <IssueList issues={issues} />
+                        </>
+                    )}
+                </section>
+                <Servers
+                    autopilot={autopilot}
+                    isDenied={access.value?.readsOperator === false}
+                    services={rows}
+                    checks={checks}
+                    isStale={error !== undefined}
+                />
+            </div>
+        </Page>
+    );
+}

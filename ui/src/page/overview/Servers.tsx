@@ -1,0 +1,119 @@
+import type { JSX } from 'preact';
+import type { Live } from '../../api/live';
+import type { Check } from '../../api/records';
+import { Since } from '../../part/Since';
+import { type State, Status } from '../../part/Status';
+import { Visible } from '../../part/Visible';
+import { pathOf } from '../../route/address';
+import { Link, useDatacenter } from '../../route/router';
+import { SERF_HEALTH } from '../../text/checks';
+import { toleranceText } from '../../text/tolerance';
+import { Leader } from '../catalog/Leader';
+import type { ServiceRow } from '../catalog/serviceRows';
+
+interface Server {
+    readonly ID: string;
+    readonly Name: string;
+    readonly Address: string;
+    readonly Version: string;
+    readonly LastContact: string;
+    readonly Healthy: boolean;
+    readonly StableSince: string;
+    readonly Status: string;
+}
+
+export interface Autopilot {
+    readonly FailureTolerance: number;
+    readonly Servers: Readonly<Record<string, Server>> | null;
+}
+
+interface ServersProps {
+    readonly autopilot: Live<Autopilot>;
+    /** Whether the token may not read autopilot's state. The list then comes from the catalog. */
+    readonly isDenied: boolean;
+    readonly services: readonly ServiceRow[] | undefined;
+    readonly checks: readonly Check[] | undefined;
+    /** Whether the catalog could not be reloaded. */
+    readonly isStale: boolean;
+}
+
+/** The datacenter's servers, the leader and the failure tolerance. */
+export function Servers({
+    autopilot: { value, error },
+    isDenied,
+    services,
+    checks,
+    isStale,
+}: ServersProps): JSX.Element | null {
+    const dc = useDatacenter();
+    if (value === undefined && error === undefined && !isDenied) {
+        return null;
+    }
+    const isCurrent = !isStale && error === undefined;
+    const stateOf = (isHealthy: boolean): State => (isCurrent ? (isHealthy ? 'passing' : 'critical') : 'unknown');
+    const servers = Object.values(value?.Servers ?? {}).sort(
+        (a, b) => Number(a.Healthy) - Number(b.Healthy) || (a.Name < b.Name ? -1 : 1),
+    );
+    const registered = value ? [] : (services?.find((row) => row.name === 'consul')?.nodes ?? []);
+    const isAlive = (node: string) =>
+        checks?.every((check) => check.Node !== node || check.CheckID !== SERF_HEALTH) ?? false;
+    return (
+        <section class="overview-servers">
+            <h2>Servers in {dc}</h2>
+            <ul class="overview-list card" aria-label="Servers">
+                {servers.map((server) => (
+                    <li key={server.ID}>
+                        <div class="row">
+                            <Name name={server.Name} state={stateOf(server.Healthy)} />
+                            {server.Status === 'leader' && isCurrent && <Leader />}
+                            {server.Status !== 'leader' && server.Status !== 'voter' && (
+                                <span class="soft">non-voter</span>
+                            )}
+                            {isCurrent && (
+                                <span class="duration soft push">
+                                    {server.Healthy ? 'healthy' : 'unhealthy'} <Since since={server.StableSince} />
+                                </span>
+                            )}
+                        </div>
+                        <p class="soft text">
+                            {server.Address} · {server.Version}
+                            {server.Status !== 'leader' && ` · last contact ${server.LastContact}`}
+                        </p>
+                    </li>
+                ))}
+                {registered.map((node) => (
+                    <li key={node}>
+                        <div class="row">
+                            <Name name={node} state={stateOf(isAlive(node))} />
+                        </div>
+                    </li>
+                ))}
+                <li>
+                    {error && <p class="short text">Failed to load the servers: {error.message}</p>}
+                    {isDenied && (
+                        <p class="soft">
+                            To see the leader and the failure tolerance, use a token with <code>operator = "read"</code>
+                            .
+                        </p>
+                    )}
+                    {value && !error && (
+                        <p class={value.FailureTolerance === 0 && servers.length > 1 ? 'short' : 'soft'}>
+                            {toleranceText(servers.length, value.FailureTolerance)}
+                        </p>
+                    )}
+                </li>
+            </ul>
+        </section>
+    );
+}
+
+function Name({ name, state }: { name: string; state: State }): JSX.Element {
+    return (
+        <>
+            <Status health={state} bare />
+            <Link to={pathOf('nodes', name)} class="overview-name cut">
+                <Visible text={name} />
+            </Link>
+        </>
+    );
+}

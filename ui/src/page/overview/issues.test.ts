@@ -1,0 +1,109 @@
+import { expect, it } from 'vitest';
+import { ApiError } from '../../api/client';
+import type { Check, Health, ServiceSummary } from '../../api/records';
+import { serviceRows } from '../catalog/serviceRows';
+import { stateOf } from '../catalog/serviceState';
+import { issuesOf } from './issues';
+import { type Coverage, overallVerdict, verdictOf } from './verdict';
+
+const check = (
+    Node: string,
+    ServiceName: string,
+    Output: string,
+    Status = 'critical',
+    CheckID = ServiceName || 'disk',
+) => ({ Node, ServiceName, ServiceID: ServiceName, Status, CheckID, Name: CheckID, Output, Notes: '' }) as Check;
+
+/** Builds the responses of the servers for services with one instance on each of the given nodes. */
+function report(placement: Record<string, readonly string[]>, checks: readonly Check[], coverage: Coverage = 'all') {
+    const summary = (Name: string, Nodes: readonly string[]) =>
+        ({ Name, Nodes, InstanceCount: Nodes.length, ChecksCritical: 1 }) as unknown as ServiceSummary;
+    const fails = (name: string, node: string) =>
+        checks.some((each) => each.Node === node && [name, ''].includes(each.ServiceName));
+    const all = Object.entries(placement).map(([name, nodes]) => summary(name, nodes));
+    const failing = Object.entries(placement)
+        .map(([name, nodes]) =>
+            summary(
+                name,
+                nodes.filter((node) => fails(name, node)),
+            ),
+        )
+        .filter((each) => each.InstanceCount > 0);
+    const services = serviceRows(all, failing, checks);
+    return { coverage, services, issues: issuesOf(checks, services), unhealthyServers: 0 };
+}
+
+const grouped = (...input: Parameters<typeof report>) =>
+    report(...input).issues.map(
+        (issue) => `${issue.nodes} | ${issue.services.map((row) => `${row.name} ${row.state}`)}`,
+    );
+
+it('attributes everything on a failing node to the node', () => {
+    const checks = [check('n1', '', 'full'), check('n1', 'a', 'cannot write'), check('n2', 'c', 'slow', 'warning')];
+    expect(grouped({ a: ['n1', 'n2'], b: ['n1'], c: ['n2'] }, checks)).toEqual([
+        'n1 | b down,a degraded',
+        ' | c warning',
+    ]);
+});
+
+it('groups nodes with the same failing check and services with the same error', () => {
+    const checks = [
+        check('n1', '', '98%'),
+        check('n2', '', '99%'),
+        check('n3', 'a', 'no db'),
+        check('n4', 'b', 'no db'),
+    ];
+    expect(grouped({ a: ['n3'], b: ['n3', 'n4'] }, checks)).toEqual([' | a down,b degraded', 'n1,n2 | ']);
+});
+
+it('suspects a node on which several services fail', () => {
+    const checks = ['a', 'b', 'c'].map((name) => check('n1', name, `${name} refused`));
+    const placement = { a: ['n1', 'n2'], b: ['n1', 'n2'], c: ['n1', 'n2'] };
+    expect(grouped(placement, checks)).toEqual(['n1 | a degraded,b degraded,c degraded']);
+    expect(grouped(placement, checks.slice(1))).toHaveLength(2);
+});
+
+it('derives the same state from summaries as from the instances', () => {
+    const healths: readonly Health[] = ['passing', 'warning', 'critical', 'maintenance'];
+    const checksOf = (node: string, service: string, health: Health) => {
+        const id = service === '' ? '_node_maintenance' : '_service_maintenance:a';
+        return health === 'passing'
+            ? []
+            : [health === 'maintenance' ? check(node, service, '', 'critical', id) : check(node, service, 'x', health)];
+    };
+    for (let digits = 0; digits < 4 ** 4; digits += 1) {
+        const [own1 = 0, node1 = 0, own2 = 0, node2 = 0] = [0, 2, 4, 6].map((shift) => (digits >> shift) & 3);
+        const at = (rank: number) => healths[rank] ?? 'passing';
+        const checks = [
+            checksOf('n1', 'a', at(own1)),
+            checksOf('n1', '', at(node1)),
+            checksOf('n2', 'a', at(own2)),
+            checksOf('n2', '', at(node2)),
+        ].flat();
+        const expected = stateOf([at(Math.max(own1, node1)), at(Math.max(own2, node2))]);
+        expect(report({ a: ['n1', 'n2'] }, checks).services[0]?.state, JSON.stringify(checks)).toBe(expected);
+    }
+});
+
+it('gives an all-clear only for a current and complete report', () => {
+    const healthy = report({ a: ['n1'] }, []);
+    expect(verdictOf(healthy, undefined).state).toBe('passing');
+    expect(verdictOf(healthy, new ApiError(500, 'No cluster leader')).state).toBe('unknown');
+    expect(verdictOf(undefined, undefined).state).toBe('unknown');
+    expect(verdictOf({ ...healthy, unhealthyServers: 1 }, undefined).title).toBe('1 server is unhealthy');
+    expect(verdictOf(report({}, [check('n1', 'new', 'x')]), undefined).state).toBe('critical');
+    for (const coverage of ['anonymous', 'some', 'none'] as const) {
+        expect(verdictOf({ ...healthy, coverage }, undefined).state).toBe('unknown');
+    }
+});
+
+it('leads with the worst datacenter', () => {
+    const passing = verdictOf(report({}, []), undefined);
+    const down = verdictOf(report({ a: ['n1'] }, [check('n1', 'a', 'x')]), undefined);
+    const unknown = verdictOf(undefined, new ApiError(500, 'No path to datacenter'));
+    const title = (other: typeof down) => overallVerdict('dc1', passing, new Map([['dc2', other]])).title;
+    expect(title(passing)).toBe('All checks are passing in 2 datacenters');
+    expect(title(down)).toBe('dc2: 1 service is down');
+    expect(title(unknown)).toBe('dc2: Health is unknown');
+    expect(overallVerdict('dc1', passing, undefined).state).toBe('unknown');
+});

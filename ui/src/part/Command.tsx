@@ -1,0 +1,13 @@
+import type { JSX } from 'preact';
+import { Copy } from './Copy';
+import './Command.css';
+
+/** A shell command with a copy button. */
+export function Command({ text }: { text: string }): JSX.Element {
+    return (
+        <p class="command">
+            <code class="text">{text}</code>
+            <Copy text={text} what="command" />
+        </p>
+    );
+}

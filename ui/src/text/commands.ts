@@ -1,0 +1,17 @@
+/** Quotes any string as a single word of a POSIX shell. Pure. */
+export function shellWord(text: string): string {
+    return /^[\w./:@%+=,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}
+
+/** The command that switches maintenance mode for the local node, or with an ID, for one of its instances. Pure. */
+export function maintenanceCommand(id: string | undefined, enable: boolean, reason: string): string {
+    return [
+        'praetor maint',
+        enable ? '-enable' : '-disable',
+        id !== undefined && `-service=${shellWord(id)}`,
+        enable && reason !== '' && `-reason=${shellWord(reason)}`,
+        '-token="$CONSUL_HTTP_TOKEN"',
+    ]
+        .filter(Boolean)
+        .join(' ');
+}
