@@ -30,6 +30,7 @@ test('the overview covers all datacenters, and commands reach the one on screen'
     const title = page.getByRole('region', { name: 'Verdict' }).getByRole('heading');
     const datacenters = page.getByRole('list', { name: 'Datacenters' }).getByRole('listitem');
     await expect(title).toHaveText('dc2: 1 service is down');
+    await expect(page.getByRole('link', { name: '0 down' })).toHaveCount(0);
     await expect(datacenters).toHaveText([/dc1.*All checks are passing/, /dc2.*app-104: Ping: no reply/]);
     await datacenters.getByRole('link', { name: 'dc2' }).click();
     await expect(page.getByRole('list', { name: 'Causes' })).toContainText('app-104');

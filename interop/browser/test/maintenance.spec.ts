@@ -44,7 +44,7 @@ test("for another agent's instance, the dialog gives the reason and a command th
     await page.goto(`${server.url}/ui/dc1/services/web/instances/client/web%201`);
     const dialog = await openDialog(page, 'Start maintenance', "Ada's $HOME test");
     await expect(dialog).toContainText('Only the agent on a node can change its maintenance mode');
-    await expect(dialog).toContainText('Run this command on client in dc1');
+    await expect(dialog).toContainText('Run this command on node client in dc1');
     await checkAppearance(page, 'maintenance-remote');
     await paste(dialog.locator('code'), client);
     await dialog.getByRole('button', { name: 'Done' }).click();

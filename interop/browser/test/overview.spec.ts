@@ -21,7 +21,7 @@ test('an incident among 200 services is summed up and explained', async ({ page,
         await expect(causes).toHaveText([
             /Down.*orders-api.*503 Service Unavailable.*too many connections/,
             /Down.*payments-api.*connection refused/i,
-            /app-104.*24 services.*100% full.*and 20 more/,
+            /app-104.*24 services.*100% full.*and 21 more/,
         ]);
         await expect(page.getByRole('list', { name: 'Servers' })).toBeInViewport();
         await checkAppearance(page, 'incident-overview');

@@ -6,7 +6,9 @@ import './Command.css';
 export function Command({ text }: { text: string }): JSX.Element {
     return (
         <p class="command">
-            <code class="text">{text}</code>
+            <code class="text">
+                {text.split(/( +)/).map((part, index) => (index % 2 === 0 ? <span key={index}>{part}</span> : part))}
+            </code>
             <Copy text={text} what="command" />
         </p>
     );

@@ -53,7 +53,7 @@ export function Listing({ node, id, trigger }: ListingProps): JSX.Element | null
                     {lengthOf(millisecondsOf(DeregisterAfter))}.
                 </p>
             )}
-            <p class="soft">To remove it now, click “Remove” above or use the command below. {Removal.How}</p>
+            <p class="soft">To remove it now, use the command below. {Removal.How}</p>
             <Command text={Removal.Command} />
         </section>
     );

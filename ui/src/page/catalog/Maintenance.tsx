@@ -94,7 +94,7 @@ function MaintenanceDialog({ target, enable, agent, onClose }: DialogProps): JSX
                             {agent.Status !== 'passing' &&
                                 `The agent on ${visible(node)} is unreachable, so restore it first. `}
                             <strong>
-                                Run this command on {visible(node)} in {datacenter}:
+                                Run this command on node {visible(node)} in {datacenter}:
                             </strong>
                         </p>
                         <Command text={maintenanceCommand(id, enable, reason.trim())} />

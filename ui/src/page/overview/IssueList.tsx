@@ -1,19 +1,20 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { Since } from '../../part/Since';
 import { Status } from '../../part/Status';
 import { Visible } from '../../part/Visible';
 import { pathOf } from '../../route/address';
 import { Link } from '../../route/router';
 import { causeOf, summaryOf } from '../../text/checks';
 import { count, counted } from '../../text/numbers';
-import { StatusDuration, useCause } from '../catalog/StatusDuration';
+import { useCause } from '../catalog/StatusDuration';
 import type { Issue } from './issues';
 
 /** Each issue sends a request for its duration, so they are shown in batches. */
 const BATCH_SIZE = 20;
 
 /** The number of names shown before “and N more”. */
-const NAMES = 4;
+const NAMES = 3;
 
 /** Lists the causes of all failures, with the services that each affects. */
 export function IssueList({ issues }: { issues: readonly Issue[] }): JSX.Element {
@@ -67,9 +68,12 @@ function Item({ issue }: { issue: Issue }): JSX.Element {
                     {nodes.length > 0 &&
                         `${nodes.length === 1 ? 'node ' : ''}with ${counted(services.length, isNodeCheck ? 'service' : 'failing service')}`}
                     {nodes.length === 0 && !isOneService && 'with the same error'}
-                </span>
-                <span class="push">
-                    <StatusDuration cause={cause} />
+                    {cause && (
+                        <>
+                            {' '}
+                            · <Since since={cause.Since} before={cause.Before} />
+                        </>
+                    )}
                 </span>
             </div>
             <p class="clamp" title={check.Output}>
@@ -113,7 +117,7 @@ function Names({ label, names, to }: NamesProps): JSX.Element | null {
                 </Link>
             ))}
             {shown.length < names.length && (
-                <button type="button" class="button bare small" onClick={() => setExpanded(true)}>
+                <button type="button" class="button bare small overview-more" onClick={() => setExpanded(true)}>
                     and {count(names.length - shown.length)} more
                 </button>
             )}

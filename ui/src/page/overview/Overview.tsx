@@ -45,13 +45,13 @@ function Content(): JSX.Element {
     const others =
         names && new Map(names.map((name) => [name, verdictOf(reports.get(name)?.value, reports.get(name)?.error)]));
 
+    const verdict = overallVerdict(dc, local, others);
+    // “0 down” must not stand next to a headline about another datacenter or about missing information.
+    const showsCounts = verdict.state === local.state && local.state !== 'unknown';
+
     return (
         <Page title="Overview">
-            <VerdictCard
-                verdict={overallVerdict(dc, local, others)}
-                coverage={coverage}
-                services={error ? undefined : rows}
-            />
+            <VerdictCard verdict={verdict} coverage={coverage} services={showsCounts ? rows : undefined} />
             <div class="overview">
                 {others !== undefined && others.size > 0 && (
                     <Datacenters verdicts={new Map([[dc, local], ...others])} reports={reports} />

@@ -70,7 +70,7 @@ export function Servers({
                                 <span class="soft">non-voter</span>
                             )}
                             {isCurrent && (
-                                <span class="duration soft push">
+                                <span class="soft push">
                                     {server.Healthy ? 'healthy' : 'unhealthy'} <Since since={server.StableSince} />
                                 </span>
                             )}

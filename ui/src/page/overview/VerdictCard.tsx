@@ -20,7 +20,7 @@ export function VerdictCard({ verdict, coverage, services = [] }: VerdictCardPro
     const isLoggedIn = useSession() !== null;
     const listed = services.filter((row) => isOfKind(row, ''));
     return (
-        <section class={`verdict card ${verdict.state}`} aria-label="Verdict">
+        <section class={`verdict card ${verdict.hasFailed ? 'warning' : verdict.state}`} aria-label="Verdict">
             <div class="verdict-text" role="status">
                 <Status health={verdict.state} bare />
                 <div>
@@ -44,7 +44,7 @@ export function VerdictCard({ verdict, coverage, services = [] }: VerdictCardPro
                 <div class="verdict-access row">
                     <p>
                         {isLoggedIn
-                            ? `Your token hides failures in ${dc} that it cannot read.`
+                            ? `Your token cannot read everything in ${dc}, so failures may be hidden.`
                             : 'You are not logged in, so failures may be hidden.'}{' '}
                         To see all checks, use a token with read access to <code>service_prefix ""</code> and{' '}
                         <code>node_prefix ""</code>.

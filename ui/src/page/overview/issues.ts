@@ -98,14 +98,12 @@ function serviceIssues(failures: readonly ServiceFailure[], failing: readonly Se
             .flatMap(({ check }) => ranks.get(check.ServiceName) ?? [])
             .sort((a, b) => a - b)
             .flatMap((rank) => failing[rank] ?? []);
-        return found
-            .slice(0, 1)
-            .map(({ check }) => ({
-                key,
-                nodes: key.startsWith('on ') ? [check.Node] : [],
-                health: healthOf(check),
-                check,
-                services,
-            }));
+        return found.slice(0, 1).map(({ check }) => ({
+            key,
+            nodes: key.startsWith('on ') ? [check.Node] : [],
+            health: healthOf(check),
+            check,
+            services,
+        }));
     });
 }

@@ -24,6 +24,8 @@ export interface Verdict {
     readonly title: string;
     /** Further findings, worst first. */
     readonly details: readonly string[];
+    /** Whether the state is unknown because a request failed, which may itself be the outage. */
+    readonly hasFailed?: boolean;
 }
 
 const HIDDEN: Readonly<Record<Coverage, string | undefined>> = {
@@ -39,6 +41,7 @@ export function verdictOf(report: Report | undefined, error: ApiError | undefine
         return {
             state: 'unknown',
             title: error.isDenied ? 'You cannot see any checks' : 'Health is unknown',
+            hasFailed: !error.isDenied,
             details: [],
         };
     }
