@@ -469,7 +469,9 @@
             <forkCount>${test.processes}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <properties>
+              <!-- The empty setting makes runOrder apply to classes only. -->
               <configurationParameters>${test.junit}
+                junit.jupiter.testmethod.order.default=
                 junit.jupiter.execution.timeout.default=30 m</configurationParameters>
             </properties>
           </configuration>

@@ -36,7 +36,7 @@
             </goals>
             <configuration>
               <skip>${praetor.format.skip}</skip>
-              <commandlineArgs>${formatter.flags} dev.praetor.build.Format check ${project.build.directory}/formatted</commandlineArgs>
+              <commandlineArgs>${formatter.flags} dev.praetor.build.Format check ${praetor.format.cache}</commandlineArgs>
             </configuration>
           </execution>
           <execution>
@@ -45,7 +45,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <commandlineArgs>${formatter.flags} dev.praetor.build.Format write ${project.build.directory}/formatted</commandlineArgs>
+              <commandlineArgs>${formatter.flags} dev.praetor.build.Format write ${praetor.format.cache}</commandlineArgs>
             </configuration>
           </execution>
         </executions>
@@ -53,6 +53,7 @@
     </plugins>
   </build>
   <properties>
+    <praetor.format.cache>${project.build.directory}/formatted</praetor.format.cache>
     <formatter.flags>-XX:+UseSerialGC --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED -classpath %classpath</formatter.flags>
   </properties>
 </project>
