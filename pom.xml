@@ -58,6 +58,7 @@
         <module>examples/spring-cloud</module>
         <module>examples/micronaut</module>
         <module>examples/quarkus</module>
+        <module>examples/java-client</module>
       </modules>
     </profile>
     <profile>
