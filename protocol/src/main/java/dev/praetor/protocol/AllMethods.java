@@ -29,6 +29,7 @@ public final class AllMethods {
                     PraetorMethods.class,
                     QueryMethods.class,
                     SessionMethods.class,
+                    SidecarMethods.class,
                     StatusMethods.class,
                     TxnMethods.class)
             .flatMap(service -> declaredIn(service).stream())

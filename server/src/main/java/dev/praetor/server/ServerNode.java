@@ -29,6 +29,7 @@ import dev.praetor.server.endpoint.intention.IntentionModule;
 import dev.praetor.server.endpoint.internal.InternalModule;
 import dev.praetor.server.endpoint.keyring.KeyringModule;
 import dev.praetor.server.endpoint.kv.KvModule;
+import dev.praetor.server.endpoint.mesh.SidecarModule;
 import dev.praetor.server.endpoint.operator.OperatorModule;
 import dev.praetor.server.endpoint.praetor.PraetorModule;
 import dev.praetor.server.endpoint.query.QueryModule;
@@ -190,6 +191,7 @@ public final class ServerNode implements AutoCloseable {
                 new KeyringModule(),
                 new PraetorModule(tools.clock(), tools.timers(), ConsensusFactories.directory(settings)),
                 new QueryModule(),
+                new SidecarModule(),
                 new StatusModule(),
                 new TxnModule(sessions.lockDelays()));
     }

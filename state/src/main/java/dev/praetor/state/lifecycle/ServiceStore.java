@@ -13,6 +13,7 @@ import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.catalog.ServiceSummary;
 import dev.praetor.state.catalog.TagCounts;
 import dev.praetor.state.command.CommandRejectedException;
+import dev.praetor.state.mesh.VirtualIpStore;
 import dev.praetor.state.table.Transaction;
 import java.util.List;
 import java.util.Objects;
@@ -38,7 +39,7 @@ public final class ServiceStore {
             throw new CommandRejectedException("Missing node registration");
         }
         ServiceInstance present = CatalogReads.service(transaction, node, service.id());
-        NodeService stored = normal(service);
+        NodeService stored = VirtualIpStore.withAddress(transaction, normal(service));
         long createIndex = transaction.index();
         if (present != null) {
             if (CatalogEquality.same(present.service(), stored)) {

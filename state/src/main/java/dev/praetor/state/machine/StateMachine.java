@@ -15,6 +15,7 @@ import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.lifecycle.TouchedSubjects;
+import dev.praetor.state.mesh.VirtualIpStore;
 import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.schema.Schema;
 import dev.praetor.state.snapshot.KeptRecordMigration;
@@ -164,6 +165,7 @@ public final class StateMachine {
                 KeptRecordMigration.migrate(schema, feature, transaction);
             }
             Object result = command.type().apply(command.request(), transaction);
+            VirtualIpStore.afterCommand(transaction);
             TouchedSubjects.raiseMarks(transaction);
             return new Applied(result, ChangeSet.of(index, command, transaction.takeChanges()));
         } catch (CommandRejectedException rejection) {

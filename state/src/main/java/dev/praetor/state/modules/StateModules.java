@@ -8,6 +8,7 @@ import dev.praetor.state.kv.KeyStateModule;
 import dev.praetor.state.lifecycle.CatalogStateModule;
 import dev.praetor.state.lifecycle.MarkStateModule;
 import dev.praetor.state.lifecycle.SessionStateModule;
+import dev.praetor.state.mesh.VirtualIpStateModule;
 import dev.praetor.state.operator.AutopilotStateModule;
 import dev.praetor.state.query.PreparedQueryStateModule;
 import dev.praetor.state.schema.Schema;
@@ -31,7 +32,8 @@ public final class StateModules {
             PreparedQueryStateModule.MODULE,
             SessionStateModule.MODULE,
             SystemStateModule.MODULE,
-            TxnStateModule.MODULE));
+            TxnStateModule.MODULE,
+            VirtualIpStateModule.MODULE));
 
     private StateModules() {}
 }

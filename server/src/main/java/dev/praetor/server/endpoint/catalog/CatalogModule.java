@@ -4,6 +4,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.server.endpoint.DistanceSorter;
 import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
@@ -19,7 +20,7 @@ public final class CatalogModule implements ServerModule {
         Proposals proposals = context.proposals();
         DistanceSorter sorter = new DistanceSorter(consensus, context.datacenter());
 
-        registry.method(CatalogMethods.REGISTER, new CatalogRegister(proposals));
+        registry.method(CatalogMethods.REGISTER, new CatalogRegister(proposals, new VirtualIpActivation(context)));
         registry.method(CatalogMethods.DEREGISTER, new CatalogDeregister(proposals));
         registry.method(
                 CatalogMethods.LIST_DATACENTERS, new CatalogListDatacenters(context.pools(), context.datacenter()));

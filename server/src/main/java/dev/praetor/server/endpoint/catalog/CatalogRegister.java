@@ -13,6 +13,7 @@ import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
 import dev.praetor.state.modules.MessageType;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,17 +22,21 @@ import java.util.List;
 public final class CatalogRegister implements ServiceMethod<RegisterRequest, Nothing> {
 
     private final Proposals proposals;
+    private final VirtualIpActivation virtualIps;
 
-    public CatalogRegister(Proposals proposals) {
+    public CatalogRegister(Proposals proposals, VirtualIpActivation virtualIps) {
         this.proposals = proposals;
+        this.virtualIps = virtualIps;
     }
 
     @Override
     public Reply<RpcResponse<Nothing>> call(RegisterRequest request, Permissions permissions) {
         RegisterRequest prepared = prepare(request);
         CatalogPermissions.require(permissions, prepared, proposals.state());
-        return proposals
-                .propose(MessageType.REGISTER, prepared, "")
+        return virtualIps
+                .after(
+                        proposals.propose(MessageType.REGISTER, prepared, ""),
+                        VirtualIpActivation.usesMesh(prepared.service()))
                 .map(applied -> Responses.unshared(Nothing.INSTANCE));
     }
 

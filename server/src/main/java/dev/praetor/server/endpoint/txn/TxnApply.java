@@ -12,6 +12,7 @@ import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.txn.DryRun;
@@ -23,10 +24,12 @@ public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
 
     private final Proposals proposals;
     private final TransactionRules rules;
+    private final VirtualIpActivation virtualIps;
 
-    public TxnApply(Proposals proposals, LockDelays lockDelays) {
+    public TxnApply(Proposals proposals, LockDelays lockDelays, VirtualIpActivation virtualIps) {
         this.proposals = proposals;
         this.rules = new TransactionRules(lockDelays);
+        this.virtualIps = virtualIps;
     }
 
     @Override
@@ -41,8 +44,11 @@ public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
             TransactionResults.visible(DryRun.response(state, prepared.operations()), permissions);
         }
         TxnRequest logged = new TxnRequest(request.datacenter(), prepared.operations(), Responses.NO_TOKEN);
-        return proposals
-                .propose(MessageType.TXN, logged, "raft apply failed: ")
+        boolean usesMesh = prepared.operations().stream()
+                .anyMatch(operation -> operation.service() != null
+                        && VirtualIpActivation.usesMesh(operation.service().service()));
+        return virtualIps
+                .after(proposals.propose(MessageType.TXN, logged, "raft apply failed: "), usesMesh)
                 .map(applied -> Responses.unshared(visible(response(applied), permissions)));
     }
 

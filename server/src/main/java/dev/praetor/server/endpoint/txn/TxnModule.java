@@ -2,6 +2,7 @@ package dev.praetor.server.endpoint.txn;
 
 import dev.praetor.protocol.TxnMethods;
 import dev.praetor.server.endpoint.LockDelays;
+import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
@@ -17,7 +18,8 @@ public final class TxnModule implements ServerModule {
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
-        registry.method(TxnMethods.APPLY, new TxnApply(context.proposals(), lockDelays));
+        registry.method(
+                TxnMethods.APPLY, new TxnApply(context.proposals(), lockDelays, new VirtualIpActivation(context)));
         registry.method(
                 TxnMethods.READ,
                 new TxnRead(context.consensus(), context.watches().metaSource(), lockDelays));

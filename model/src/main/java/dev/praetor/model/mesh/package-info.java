@@ -1,0 +1,5 @@
+/** Virtual IPs and the service topology. */
+@NullMarked
+package dev.praetor.model.mesh;
+
+import org.jspecify.annotations.NullMarked;

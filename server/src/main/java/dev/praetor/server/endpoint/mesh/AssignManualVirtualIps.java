@@ -1,0 +1,68 @@
+package dev.praetor.server.endpoint.mesh;
+
+import dev.praetor.base.Bytes;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.catalog.ServiceName;
+import dev.praetor.model.central.PeeredServiceName;
+import dev.praetor.model.mesh.ManualVirtualIpsRequest;
+import dev.praetor.model.mesh.ManualVirtualIpsResponse;
+import dev.praetor.model.mesh.ServiceVirtualIp;
+import dev.praetor.model.request.RaftIndex;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.server.endpoint.Responses;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.mesh.VirtualIpStateModule;
+import dev.praetor.state.mesh.VirtualIps;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** Replaces a service's manual virtual IPs (http-api.md row 160). */
+final class AssignManualVirtualIps implements ServiceMethod<ManualVirtualIpsRequest, ManualVirtualIpsResponse> {
+
+    private static final int MAX_ADDRESSES = 8;
+    private static final Pattern IPV4 =
+            Pattern.compile("((25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)");
+
+    private final Proposals proposals;
+
+    AssignManualVirtualIps(Proposals proposals) {
+        this.proposals = proposals;
+    }
+
+    @Override
+    public Reply<RpcResponse<ManualVirtualIpsResponse>> call(ManualVirtualIpsRequest request, Permissions permissions) {
+        List<String> addresses = request.manualIps() == null ? List.of() : request.manualIps();
+        if (addresses.size() > MAX_ADDRESSES) {
+            throw new RpcException(
+                    "cannot associate more than " + MAX_ADDRESSES + " manual virtual IPs with the same service");
+        }
+        for (String address : addresses) {
+            if (!IPV4.matcher(address).matches()) {
+                throw new RpcException(GoQuote.quote(address) + " is not a valid IPv4 address");
+            }
+        }
+        ServiceVirtualIp command = new ServiceVirtualIp(
+                new PeeredServiceName(new ServiceName(request.service()), ""),
+                Bytes.EMPTY,
+                addresses.stream().distinct().sorted().toList(),
+                new RaftIndex(0, 0));
+        return enabled()
+                .then(_ -> proposals.propose(VirtualIpStateModule.MANUAL_VIRTUAL_IPS, command, ""))
+                .map(applied ->
+                        Responses.unshared((ManualVirtualIpsResponse) Objects.requireNonNull(applied.result())));
+    }
+
+    /** This request may be the first use of the mesh, for a service that has only a config entry. */
+    private Reply<?> enabled() {
+        Command enable = VirtualIpActivation.ENABLE;
+        return VirtualIps.isComplete(proposals.state())
+                ? Reply.done()
+                : proposals.propose(enable.type(), enable.request(), "");
+    }
+}

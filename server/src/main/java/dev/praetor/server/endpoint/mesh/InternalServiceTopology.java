@@ -1,0 +1,78 @@
+package dev.praetor.server.endpoint.mesh;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.mesh.IndexedServiceTopology;
+import dev.praetor.model.mesh.ServiceTopology;
+import dev.praetor.model.request.ServiceSpecificRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.AclFilters;
+import dev.praetor.server.watch.AclFilter;
+import dev.praetor.server.watch.Read;
+import dev.praetor.server.watch.Watches;
+import dev.praetor.state.mesh.GetServiceTopology;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a service's upstreams and downstreams. */
+record InternalServiceTopology(Watches watches, boolean defaultAllow)
+        implements ServiceMethod<ServiceSpecificRequest, IndexedServiceTopology> {
+
+    private static final AclFilter<ServiceTopology> READABLE =
+            new AclFilter<>(List.of(Resource.NODE, Resource.SERVICE), InternalServiceTopology::readable);
+
+    @Override
+    public Reply<RpcResponse<IndexedServiceTopology>> call(ServiceSpecificRequest request, Permissions permissions) {
+        if (request.serviceName().isEmpty()) {
+            throw new RpcException("Must provide a service name");
+        }
+        boolean gateway = switch (request.serviceKind()) {
+            case "" -> false;
+            case "ingress-gateway" -> true;
+            default -> throw new RpcException("unsupported kind " + GoQuote.quote(request.serviceKind()));
+        };
+        return watches.read(
+                Read.listing(
+                                new GetServiceTopology(request.serviceName(), gateway, defaultAllow),
+                                (topology, meta) ->
+                                        new IndexedServiceTopology(topology, meta.resultsFilteredByAcls(), meta))
+                        .seenBy(permissions, READABLE),
+                request.options());
+    }
+
+    private static ServiceTopology readable(Authorizer authorizer, ServiceTopology all) {
+        ServiceTopology visible = new ServiceTopology(
+                instances(authorizer, all.upstreams()),
+                instances(authorizer, all.downstreams()),
+                byName(authorizer, all.upstreamDecisions()),
+                byName(authorizer, all.downstreamDecisions()),
+                all.metricsProtocol(),
+                all.transparentProxy(),
+                byName(authorizer, all.upstreamSources()),
+                byName(authorizer, all.downstreamSources()));
+        return visible.equals(all) ? all : visible;
+    }
+
+    private static @Nullable List<CheckServiceNode> instances(
+            Authorizer authorizer, @Nullable List<CheckServiceNode> all) {
+        return all == null ? null : AclFilters.HEALTHY_INSTANCES.visible().apply(authorizer, all);
+    }
+
+    private static <V> @Nullable Map<String, V> byName(Authorizer authorizer, @Nullable Map<String, V> all) {
+        if (all == null) {
+            return null;
+        }
+        Map<String, V> visible = new TreeMap<>(all);
+        visible.keySet().removeIf(name -> !authorizer.allows(Resource.SERVICE, Access.READ, name));
+        return visible;
+    }
+}

@@ -1,0 +1,95 @@
+package dev.praetor.server.endpoint.mesh;
+
+import dev.praetor.base.time.Timers;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.Submission;
+import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.mesh.VirtualIps;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Enables virtual IPs once the cluster uses the mesh and every server supports it, and assigns them to earlier
+ * registrations in batches. It has no timer while there is nothing to do. State is owned by the leader's executor.
+ */
+final class VirtualIpEnabler implements LeaderTask {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server");
+    private static final Duration RETRY = Duration.ofSeconds(5);
+
+    private final Consensus consensus;
+    private final Timers timers;
+    private final Executor executor;
+
+    /** Whether a commit must start an attempt. Also read on the apply thread. */
+    private volatile boolean idle;
+
+    /** Counts the stops, so that the callbacks of an earlier run do nothing. */
+    private int run;
+
+    private long term;
+    private String lastError = "";
+    private Timers.@Nullable Timeout retry;
+
+    VirtualIpEnabler(Consensus consensus, Timers timers, Executor executor) {
+        this.consensus = consensus;
+        this.timers = timers;
+        this.executor = executor;
+    }
+
+    /** Called on the apply thread after each commit. */
+    void committed(StateSnapshot state) {
+        if (idle && VirtualIps.needsEnabling(state)) {
+            executor.execute(() -> {
+                if (idle) {
+                    attempt(run);
+                }
+            });
+        }
+    }
+
+    @Override
+    public void start(long newTerm) {
+        term = newTerm;
+        attempt(run);
+    }
+
+    @Override
+    public void stop() {
+        idle = false;
+        run++;
+        if (retry != null) {
+            retry.cancel();
+        }
+    }
+
+    private void attempt(int started) {
+        if (started != run) {
+            return;
+        }
+        // Set before the state is read, so that no commit is missed.
+        idle = true;
+        if (VirtualIps.needsEnabling(consensus.snapshot())) {
+            idle = false;
+            consensus
+                    .apply(VirtualIpActivation.ENABLE, term)
+                    .whenDone(outcome -> executor.execute(() -> finished(started, Submission.error(outcome))));
+        }
+    }
+
+    private void finished(int started, String error) {
+        if (error.isEmpty()) {
+            attempt(started);
+        } else if (started == run) {
+            if (!error.equals(lastError)) {
+                lastError = error;
+                LOG.atWarn().addKeyValue("error", error).log("cannot assign virtual IPs yet, will retry");
+            }
+            retry = timers.schedule(RETRY, () -> executor.execute(() -> attempt(started)));
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package dev.praetor.server.endpoint.mesh;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.mesh.ServiceVirtualIp;
+import dev.praetor.model.request.ServiceSpecificRequest;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
+import dev.praetor.state.mesh.VirtualIps;
+
+/** Returns a service's virtual IP, or an empty string. */
+record VirtualIpForService(Consensus consensus) implements ServiceMethod<ServiceSpecificRequest, String> {
+
+    @Override
+    public Reply<RpcResponse<String>> call(ServiceSpecificRequest request, Permissions permissions) {
+        Reply<Void> confirmed = request.options().requireConsistent() ? consensus.readIndex() : Reply.done();
+        return confirmed.map(_ -> Responses.unshared(address(request, permissions)));
+    }
+
+    private String address(ServiceSpecificRequest request, Permissions permissions) {
+        ServiceVirtualIp row = VirtualIps.get(consensus.snapshot(), request.peerName(), request.serviceName());
+        // The lookup ignores case, but ACL rules do not.
+        return row != null
+                        && permissions.allows(
+                                Resource.SERVICE,
+                                Access.READ,
+                                row.service().serviceName().name())
+                ? row.address()
+                : "";
+    }
+}

@@ -1,0 +1,135 @@
+package dev.praetor.state.mesh;
+
+import dev.praetor.base.Bytes;
+import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.catalog.ServiceAddress;
+import dev.praetor.model.catalog.ServiceName;
+import dev.praetor.model.central.PeeredServiceName;
+import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.mesh.FreeVirtualIp;
+import dev.praetor.model.mesh.ServiceVirtualIp;
+import dev.praetor.model.mesh.VirtualIpOffsets;
+import dev.praetor.model.request.RaftIndex;
+import dev.praetor.state.catalog.CatalogTables;
+import dev.praetor.state.catalog.ServiceInstance;
+import dev.praetor.state.config.FindEntries;
+import dev.praetor.state.table.Change;
+import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.StateReader;
+import dev.praetor.state.table.TableReader;
+import dev.praetor.state.table.Transaction;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assigns and releases virtual IPs within a transaction (semantics.md 4.7 and 12.10). It changes nothing until virtual
+ * IPs are enabled, so servers of earlier releases apply the same commands to the same state. Runs on the apply thread.
+ */
+public final class VirtualIpStore {
+
+    /** The kinds of config entry that give their service a virtual IP. */
+    static final List<String> ENTRY_KINDS =
+            List.of("service-defaults", "service-intentions", "service-resolver", "service-router", "service-splitter");
+
+    private VirtualIpStore() {}
+
+    /** Returns an instance with its virtual IP as a tagged address, if it is a proxy or native. Assigns one if needed. */
+    public static NodeService withAddress(Transaction transaction, NodeService service) {
+        String destination = CatalogTables.destination(service);
+        if (destination.isEmpty() || !VirtualIps.isEnabled(transaction)) {
+            return service;
+        }
+        ServiceVirtualIp assigned = assign(transaction, destination);
+        if (assigned == null) {
+            return service;
+        }
+        Map<String, ServiceAddress> addresses = new TreeMap<>();
+        if (service.taggedAddresses() != null) {
+            addresses.putAll(service.taggedAddresses());
+        }
+        addresses.put(ServiceVirtualIp.TAGGED_ADDRESS, new ServiceAddress(assigned.address(), service.port()));
+        return NodeServiceBuilder.from(service)
+                .taggedAddresses(Collections.unmodifiableMap(addresses))
+                .build();
+    }
+
+    /** Assigns addresses to the config entries that the current command wrote, and releases those it left unused. */
+    public static void afterCommand(Transaction transaction) {
+        if (!VirtualIps.isEnabled(transaction)) {
+            return;
+        }
+        List<Change<?>> changes = transaction.changes();
+        int written = changes.size();
+        for (int position = 0; position < written; position++) {
+            Change<?> change = changes.get(position);
+            if (change.after() instanceof ConfigEntry entry && hasVirtualIp(entry)) {
+                assign(transaction, entry.name());
+            } else if (change.before() instanceof ConfigEntry entry && hasVirtualIp(entry)) {
+                releaseIfUnused(transaction, entry.name());
+            } else if (change.before() instanceof ServiceInstance instance) {
+                releaseIfUnused(transaction, instance.service().service());
+                releaseIfUnused(transaction, CatalogTables.destination(instance.service()));
+            }
+        }
+    }
+
+    static boolean hasVirtualIp(ConfigEntry entry) {
+        return ENTRY_KINDS.contains(entry.kind())
+                && !entry.name().isEmpty()
+                && !entry.name().contains("*");
+    }
+
+    /** Returns the service's row, which is created if needed, or null if no address is left. */
+    static @Nullable ServiceVirtualIp assign(Transaction transaction, String service) {
+        ServiceVirtualIp present = VirtualIps.get(transaction, service);
+        if (present != null) {
+            return present;
+        }
+        Bytes offset = allocate(transaction);
+        if (offset == null) {
+            return null;
+        }
+        ServiceVirtualIp row = new ServiceVirtualIp(
+                new PeeredServiceName(new ServiceName(service), ""),
+                offset,
+                null,
+                new RaftIndex(transaction.index(), transaction.index()));
+        transaction.put(VirtualIpTables.ASSIGNED, row);
+        return row;
+    }
+
+    private static @Nullable Bytes allocate(Transaction transaction) {
+        FreeVirtualIp released = transaction.remove(VirtualIpTables.FREE, VirtualIpTables.freeKey(false));
+        if (released != null) {
+            return released.offset();
+        }
+        FreeVirtualIp counter = transaction.table(VirtualIpTables.FREE).rows().get(VirtualIpTables.freeKey(true));
+        int highest = counter == null ? 0 : VirtualIpOffsets.decode(counter.offset());
+        if (highest >= VirtualIpOffsets.MAX) {
+            return null;
+        }
+        Bytes next = VirtualIpOffsets.encode(highest + 1);
+        transaction.put(VirtualIpTables.FREE, new FreeVirtualIp(next, true));
+        return next;
+    }
+
+    private static void releaseIfUnused(Transaction transaction, String service) {
+        ServiceVirtualIp row = VirtualIps.get(transaction, service);
+        if (row != null && !isUsed(transaction, service)) {
+            transaction.remove(VirtualIpTables.ASSIGNED, VirtualIpTables.key("", service));
+            transaction.put(VirtualIpTables.FREE, new FreeVirtualIp(row.offset(), false));
+        }
+    }
+
+    private static boolean isUsed(StateReader state, String service) {
+        byte[] prefix = new KeyBuilder().name(service).build();
+        TableReader<ServiceInstance> instances = state.table(CatalogTables.SERVICES);
+        return instances.rows(CatalogTables.SERVICES_BY_NAME).hasPrefix(prefix)
+                || instances.rows(CatalogTables.SERVICES_BY_DESTINATION).hasPrefix(prefix)
+                || ENTRY_KINDS.stream().anyMatch(kind -> FindEntries.get(state, kind, service) != null);
+    }
+}
