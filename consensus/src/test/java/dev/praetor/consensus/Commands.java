@@ -34,6 +34,8 @@ import dev.praetor.model.federation.FederationState;
 import dev.praetor.model.federation.FederationStateRequest;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
+import dev.praetor.model.mesh.EnableVirtualIpsRequest;
+import dev.praetor.model.mesh.ServiceVirtualIpCodec;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.operator.AutopilotSetConfigRequest;
 import dev.praetor.model.operator.SystemMetadataEntry;
@@ -49,6 +51,7 @@ import dev.praetor.model.session.SessionBuilder;
 import dev.praetor.model.session.SessionRequest;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.mesh.VirtualIpStateModule;
 import dev.praetor.state.modules.MessageType;
 import java.time.Instant;
 import java.util.List;
@@ -160,6 +163,8 @@ public final class Commands {
         ACLAuthMethod method =
                 new ACLAuthMethodBuilder().name("builds").type("jwt").build();
         return List.of(
+                new Command(VirtualIpStateModule.ENABLE_VIRTUAL_IPS, new EnableVirtualIpsRequest(5)),
+                new Command(VirtualIpStateModule.MANUAL_VIRTUAL_IPS, ServiceVirtualIpCodec.ZERO),
                 new Command(MessageType.ACL_BOOTSTRAP, new ACLTokenBootstrapRequest(token, 7)),
                 new Command(
                         MessageType.ACL_TOKEN_SET,

@@ -123,6 +123,7 @@ record Scenarios(Path scratch, Map<String, String> environment) {
             "filter-catalog",
             "filter-errors",
             "dns-apex",
+            "dns-connect",
             "dns-domains",
             "dns-labels",
             "dns-node",

@@ -27,6 +27,7 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.PermissionRule;
 import dev.praetor.protocol.QueryMethods;
 import dev.praetor.protocol.SessionMethods;
+import dev.praetor.protocol.SidecarMethods;
 import dev.praetor.server.TestServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -182,11 +183,29 @@ class PermissionsTableTest {
                     && Objects.requireNonNull(LEVELS.get(level)) >= Objects.requireNonNull(LEVELS.get(row.access()));
             for (String rules : rules(row, level)) {
                 prepare();
+                prepareMesh(row);
                 ACLToken token = token(rules + "\n" + row.otherRules());
                 assertThat(outcome(row, token))
                         .as("%s with: %s", row, rules)
                         .isEqualTo(allowed ? "" : expected(row, level, token));
             }
+        }
+    }
+
+    /** Adds the proxy or destination that a row needs. Other rows would see them as hidden results. */
+    private void prepareMesh(Row row) {
+        asRoot(ConfigMethods.DELETE, "{\"Entry\": {\"Kind\": \"service-defaults\", \"Name\": \"db\"}}");
+        if (row.method().equals(SidecarMethods.INTENTION_UPSTREAMS_DESTINATION.name())) {
+            asRoot(ConfigMethods.APPLY, """
+                {"Entry": {"Kind": "service-defaults", "Name": "db",
+                 "Destination": {"Addresses": ["192.0.2.1"], "Port": 443}}}\
+                """);
+        } else if (row.method().equals(SidecarMethods.SERVICE_TOPOLOGY.name())) {
+            asRoot(CatalogMethods.REGISTER, """
+                {"Node": "n1", "Address": "10.0.0.1", "Service": {"Kind": "connect-proxy", "Service": "proxy",
+                 "Port": 1, "Proxy": {"DestinationServiceName": "caller",
+                 "Upstreams": [{"DestinationName": "web", "LocalBindPort": 2}]}}}\
+                """);
         }
     }
 

@@ -45,6 +45,8 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
+import dev.praetor.model.catalog.ServiceName;
+import dev.praetor.model.central.PeeredServiceName;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.EntryReader;
@@ -58,6 +60,8 @@ import dev.praetor.model.intention.IntentionBuilder;
 import dev.praetor.model.intention.IntentionRequest;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.KVSRequest;
+import dev.praetor.model.mesh.EnableVirtualIpsRequest;
+import dev.praetor.model.mesh.ServiceVirtualIp;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.operator.AutopilotSetConfigRequest;
 import dev.praetor.model.operator.SystemMetadataEntry;
@@ -246,6 +250,15 @@ final class Generators {
                                 TOKEN),
                         CatalogMethods.REMOVE,
                         new RemoveRequest("dc1", node(), name(), true, TOKEN));
+            case "ENABLE_VIRTUAL_IPS" -> new Input(new EnableVirtualIpsRequest(random.nextInt(4)), null);
+            case "UPDATE_VIRTUAL_IP" ->
+                new Input(
+                        new ServiceVirtualIp(
+                                new PeeredServiceName(new ServiceName(name()), ""),
+                                Bytes.EMPTY,
+                                List.of(any("10.0.0.1", "10.0.0.2")),
+                                NO_INDEX),
+                        null);
             case "RESTORE" ->
                 new Input(
                         new RestoreRequest(

@@ -21,8 +21,12 @@ public sealed interface Lookup {
     /** An IP address written as hexadecimal digits: 4 or 16 bytes. */
     record Address(byte[] bytes) implements Lookup {}
 
-    /** A mesh virtual IP. Not implemented, so the response is empty. */
-    record Virtual() implements Lookup {}
+    /**
+     * The virtual IP of a service. Addresses are local to a datacenter, so a datacenter in the name is ignored.
+     *
+     * @param peer empty for a local service
+     */
+    record Virtual(String service, String peer) implements Lookup {}
 
     /** An empty non-terminal, such as {@code service.consul} or {@code dc1.consul}. */
     record Branch(String datacenter) implements Lookup {}

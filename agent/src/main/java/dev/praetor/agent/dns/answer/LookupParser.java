@@ -62,9 +62,10 @@ public final class LookupParser {
             return address(subject);
         }
         if (kind.equals("virtual")) {
-            return locality.size() == 1 || datacenter(locality) != null || isPeer(locality)
-                    ? new Lookup.Virtual()
-                    : NOTHING;
+            if (locality.size() == 1 || isPeer(locality)) {
+                return new Lookup.Virtual(subject.getLast(), locality.getFirst());
+            }
+            return datacenter(locality) == null ? NOTHING : new Lookup.Virtual(subject.getLast(), "");
         }
         String datacenter = datacenter(locality);
         if (kind.equals("connect") && isPeer(locality)) {

@@ -73,6 +73,16 @@ public final class NodeAnswers {
         }
     }
 
+    /** Answers a {@code virtual} query of any type with an A record, or with nothing if the address is empty. */
+    public Draft virtual(DnsQuestion question, String address) {
+        Draft draft = Draft.of(ResponseCodes.NO_ERROR);
+        byte[] ip = Ip.parse(address);
+        if (ip != null) {
+            draft.answers().add(ResourceRecord.address(question.name().toLowerCase(), settings.nodeTtl(), ip));
+        }
+        return draft;
+    }
+
     /**
      * Answers an {@code addr} query. A record of another type than requested goes in the additional section.
      *

@@ -26,6 +26,7 @@ import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySource;
+import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.CatalogMethods;
@@ -35,6 +36,8 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.QueryMethods;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.SidecarMethods;
+import dev.praetor.protocol.UnsupportedMethods;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -173,6 +176,19 @@ final class CatalogReads {
                                 .nodes(withWanAddresses(answer.value().nodes()))
                                 .build(),
                         Encodings.NONE));
+    }
+
+    /** Returns a service's virtual IP, or an empty string if it has none or some servers lack virtual IPs. */
+    Reply<String> virtualIp(Lookup.Virtual lookup) {
+        ServiceSpecificRequest request = new ServiceSpecificRequestBuilder()
+                .datacenter(settings.datacenter())
+                .serviceName(lookup.service())
+                .peerName(lookup.peer())
+                .options(options())
+                .build();
+        return router.call(SidecarMethods.VIRTUAL_IP_FOR_SERVICE, request, Caller.SELF)
+                .map(RpcResponse::value)
+                .otherwise(cause -> UnsupportedMethods.isCause(cause) ? Reply.of("") : Reply.failed(cause));
     }
 
     /** Lists all known datacenters. */

@@ -111,7 +111,8 @@ final class Resolver {
                 orAbsent(question, prepared(question, spelled, lookup, addressOf(query, client)));
             case Lookup.Node lookup -> orAbsent(question, node(question, lookup));
             case Lookup.Address lookup -> uncached(question, () -> nodes.answer(question, spelled, lookup.bytes()));
-            case Lookup.Virtual virtual -> uncached(question, () -> Draft.of(ResponseCodes.NO_ERROR));
+            case Lookup.Virtual lookup ->
+                reads.virtualIp(lookup).then(address -> uncached(question, () -> nodes.virtual(question, address)));
             case Lookup.Branch branch
             when branch.datacenter().equals(settings.datacenter()) ->
                 uncached(question, () -> zone.empty(question.name()));
@@ -346,6 +347,7 @@ final class Resolver {
                 });
             case Lookup.Prepared lookup -> execute(question, name.suffix(domain), lookup, "", depth);
             case Lookup.Address lookup -> Reply.of(nodes.answer(question, name.suffix(domain), lookup.bytes()));
+            case Lookup.Virtual lookup -> reads.virtualIp(lookup).map(address -> nodes.virtual(question, address));
             default -> Reply.of(zone.absent(name));
         };
     }

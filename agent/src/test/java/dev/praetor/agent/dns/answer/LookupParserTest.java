@@ -63,7 +63,7 @@ final class LookupParserTest {
             assertThat(parse("web.service." + other)).as(other).isEqualTo(new Lookup.Nothing());
         }
         assertThat(parse("web.connect.p.peer")).isInstanceOf(Lookup.Service.class);
-        assertThat(parse("x.virtual")).isEqualTo(new Lookup.Virtual());
+        assertThat(parse("x.virtual")).isEqualTo(new Lookup.Virtual("x", ""));
         assertThat(parse("x.virtual.default.ns")).isEqualTo(new Lookup.Nothing());
     }
 

@@ -1,5 +1,6 @@
 package dev.praetor.agent.http.handler.ui;
 
+import dev.praetor.model.mesh.IntentionDecision;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An upstream or downstream of a service.
  *
- * @param source the origin of the link: {@code proxy-registration} or {@code default-allow}
+ * @param source the origin of the link: one of the constants in {@link ServiceTopology}
  */
 @GoStruct("ServiceTopologySummary")
 record NeighborSummary(
@@ -26,9 +27,9 @@ record NeighborSummary(
         boolean transparentProxy,
         boolean connectNative,
         String source,
-        IntentionSummary intention) {
+        IntentionDecision intention) {
 
-    static NeighborSummary of(String name, ServiceSummaryAccumulator sum, String source) {
+    static NeighborSummary of(String name, ServiceSummaryAccumulator sum, String source, IntentionDecision intention) {
         ServiceSummary summary = sum.summary(name);
         return new NeighborSummary(
                 summary.kind(),
@@ -45,6 +46,6 @@ record NeighborSummary(
                 summary.transparentProxy(),
                 summary.connectNative(),
                 source,
-                IntentionSummary.ALLOWED);
+                intention);
     }
 }

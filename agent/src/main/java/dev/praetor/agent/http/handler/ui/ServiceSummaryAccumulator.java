@@ -52,6 +52,13 @@ final class ServiceSummaryAccumulator {
         checks.forEach(this::count);
     }
 
+    /** Returns the summary of a service that exists only in config entries. */
+    static ServiceSummaryAccumulator withoutInstances(String datacenter) {
+        ServiceSummaryAccumulator sum = new ServiceSummaryAccumulator();
+        sum.datacenter = datacenter;
+        return sum;
+    }
+
     /** Adds a proxy of the service. Its checks count for both. */
     void addProxy(NodeService proxy, List<HealthCheck> checks) {
         proxies++;

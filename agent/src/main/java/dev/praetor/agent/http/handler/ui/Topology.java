@@ -3,6 +3,8 @@ package dev.praetor.agent.http.handler.ui;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.Upstream;
+import dev.praetor.model.mesh.IntentionDecision;
+import dev.praetor.model.mesh.ServiceTopology;
 import dev.praetor.state.table.Names;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,14 +14,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Computes which services connect to each other, as Consul does without intentions (http-api.md row 158). A service
+ * Computes which services connect to each other without intentions, for servers that lack the mesh. A service
  * connects to its proxy's upstreams. A native service, or one with a transparent proxy, may connect to every service.
  * Remote upstreams are treated as the local service of the same name. Pure.
  */
 final class Topology {
 
-    private static final String REGISTERED = "proxy-registration";
-    private static final String ALLOWED = "default-allow";
+    private static final IntentionDecision ALLOWED = new IntentionDecision(true, false, "", false, true);
     private static final String QUERY = "prepared_query";
     private static final String SERVERS = "consul";
 
@@ -104,8 +105,11 @@ final class Topology {
         for (Map.Entry<String, ServiceSummaryAccumulator> known : sums.entrySet()) {
             String name = known.getKey();
             if (names.contains(name) && !known.getValue().kind().equals(ServiceSummaryAccumulator.PROXY)) {
-                summaries.add(
-                        NeighborSummary.of(name, known.getValue(), registered.contains(name) ? REGISTERED : ALLOWED));
+                summaries.add(NeighborSummary.of(
+                        name,
+                        known.getValue(),
+                        registered.contains(name) ? ServiceTopology.REGISTRATION : ServiceTopology.DEFAULT_ALLOW,
+                        ALLOWED));
             }
         }
         return summaries;

@@ -1,13 +1,23 @@
 package dev.praetor.agent.http.handler.ui;
 
+import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.mesh.IndexedServiceTopology;
+import dev.praetor.model.mesh.IntentionDecision;
+import dev.praetor.model.mesh.IntentionDecisionCodec;
+import dev.praetor.model.mesh.ServiceTopology;
+import dev.praetor.model.mesh.ServiceTopologyCodec;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A service's upstreams and downstreams.
  *
- * @param protocol {@code tcp}; empty for a gateway
+ * @param protocol the service's protocol; empty for a gateway
  * @param upstreams sorted by name
  * @param downstreams sorted by name
  */
@@ -17,4 +27,46 @@ record TopologySummary(
         boolean transparentProxy,
         List<NeighborSummary> upstreams,
         List<NeighborSummary> downstreams,
-        @Key("FilteredByACLs") boolean filteredByAcls) {}
+        @Key("FilteredByACLs") boolean filteredByAcls) {
+
+    static TopologySummary of(IndexedServiceTopology response, String datacenter) {
+        ServiceTopology topology = Objects.requireNonNullElse(response.serviceTopology(), ServiceTopologyCodec.ZERO);
+        return new TopologySummary(
+                topology.metricsProtocol(),
+                topology.transparentProxy(),
+                neighbors(topology.upstreams(), topology.upstreamSources(), topology.upstreamDecisions(), datacenter),
+                neighbors(
+                        topology.downstreams(),
+                        topology.downstreamSources(),
+                        topology.downstreamDecisions(),
+                        datacenter),
+                response.filteredByAcls());
+    }
+
+    private static List<NeighborSummary> neighbors(
+            @Nullable List<CheckServiceNode> instances,
+            @Nullable Map<String, String> sources,
+            @Nullable Map<String, IntentionDecision> decisions,
+            String datacenter) {
+        // Servers list a native instance twice.
+        SortedMap<String, ServiceSummaryAccumulator> sums = ServiceSummaries.sums(
+                instances == null ? List.of() : instances.stream().distinct().toList());
+        orEmpty(sources).forEach((name, source) -> {
+            if (source.equals(ServiceTopology.ROUTING_CONFIG)) {
+                sums.putIfAbsent(name, ServiceSummaryAccumulator.withoutInstances(datacenter));
+            }
+        });
+        return sums.entrySet().stream()
+                .filter(each -> !each.getValue().kind().equals(ServiceSummaryAccumulator.PROXY))
+                .map(each -> NeighborSummary.of(
+                        each.getKey(),
+                        each.getValue(),
+                        orEmpty(sources).getOrDefault(each.getKey(), ""),
+                        orEmpty(decisions).getOrDefault(each.getKey(), IntentionDecisionCodec.ZERO)))
+                .toList();
+    }
+
+    private static <V> Map<String, V> orEmpty(@Nullable Map<String, V> map) {
+        return map == null ? Map.of() : map;
+    }
+}

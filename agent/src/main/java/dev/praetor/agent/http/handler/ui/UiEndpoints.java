@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** {@code /v1/internal/ui}. */
+/** {@code /v1/internal/ui} and {@code /v1/internal/service-virtual-ip}. */
 public final class UiEndpoints {
     private static final String PREFIX = "/v1/internal/ui/";
     private static final List<String> GET = List.of("GET");
@@ -33,6 +33,7 @@ public final class UiEndpoints {
                 .listing(PREFIX + "exported-services", GET, new UiExportedServices(api))
                 .listing(PREFIX + "gateway-services-nodes/", GET, guard.serviceRead(new UiGateway(api)))
                 .listing(PREFIX + "gateway-intentions/", GET, guard.serviceRead(new UiGateway(api)))
+                .route("/v1/internal/service-virtual-ip", List.of("PUT"), new ManualVirtualIps(api))
                 .route(PREFIX + "metrics-proxy/", GET, ofHeaders.by(new ConfiguredMetrics(ui, blocking)));
     }
 }

@@ -13,17 +13,20 @@ import dev.praetor.model.catalog.IndexedNodesWithGateways;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceDumpRequest;
+import dev.praetor.model.request.ServiceSpecificRequest;
+import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.InternalMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.SidecarMethods;
+import dev.praetor.protocol.UnsupportedMethods;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code GET /v1/internal/ui/service-topology/<service>?kind=}: a service's upstreams and downstreams; row 158. Ignores
- * filters. The agent computes the result from all instances and does not query the servers for intentions or config
- * entries.
+ * filters. During an upgrade from a release without the mesh, the agent computes the result from all instances.
  */
 final class UiServiceTopology implements Handler {
     private static final String INGRESS = "ingress-gateway";
@@ -49,6 +52,26 @@ final class UiServiceTopology implements Handler {
             throw new HttpError(400, "Missing service name");
         }
         String kind = kind(request.parameters().first("kind"));
+        if (kind.equals(API)) {
+            return QueryMetaHeaders.onFailure(Reply.failed(new RpcException("not an APIGateway")));
+        }
+        ServiceSpecificRequest call = new ServiceSpecificRequestBuilder()
+                .datacenter(common.datacenter(request))
+                .serviceName(service)
+                .serviceKind(kind)
+                .options(options)
+                .build();
+        return QueryMetaHeaders.onFailure(api.router()
+                .call(SidecarMethods.SERVICE_TOPOLOGY, call, common.caller(request))
+                .map(response -> Response.json(JsonWriter.encode(
+                                TopologySummary.of(response.value(), call.datacenter()), TopologySummaryCodec.INSTANCE))
+                        .with(QueryMetaHeaders.headers(response.value().meta())))
+                .otherwise(cause -> UnsupportedMethods.isCause(cause)
+                        ? fromInstances(request, options, service, kind)
+                        : Reply.failed(cause)));
+    }
+
+    private Reply<Response> fromInstances(Request request, QueryOptions options, String service, String kind) {
         ServiceDumpRequest call = new ServiceDumpRequest(
                 common.datacenter(request),
                 "",
@@ -57,9 +80,9 @@ final class UiServiceTopology implements Handler {
                 common.source(request),
                 "",
                 QueryOptionsBuilder.from(options).filter("").build());
-        return QueryMetaHeaders.onFailure(api.router()
+        return api.router()
                 .call(InternalMethods.SERVICE_DUMP, call, common.caller(request))
-                .map(response -> response(response, service, kind)));
+                .map(response -> response(response, service, kind));
     }
 
     private static String kind(@Nullable String kind) {
@@ -73,9 +96,6 @@ final class UiServiceTopology implements Handler {
     }
 
     private static Response response(RpcResponse<IndexedNodesWithGateways> response, String service, String kind) {
-        if (kind.equals(API)) {
-            throw new RpcException("not an APIGateway");
-        }
         List<CheckServiceNode> instances = response.value().nodes();
         return Response.json(
                         response.encodings(),
