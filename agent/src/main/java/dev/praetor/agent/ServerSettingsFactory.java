@@ -1,6 +1,7 @@
 package dev.praetor.agent;
 
 import dev.praetor.agent.config.AclConfig;
+import dev.praetor.agent.config.ConnectConfig;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.base.Version;
@@ -74,7 +75,8 @@ final class ServerSettingsFactory {
                 // Secondary datacenters replicate config entries from the primary.
                 config.node().primaryDatacenter().equals(config.node().datacenter())
                         ? config.consensus().firstEntries()
-                        : List.of());
+                        : List.of(),
+                ConnectConfig.of(config.settings()));
     }
 
     private static AclSettings acl(RuntimeConfig config, UnaryOperator<TokenResolver> around) {

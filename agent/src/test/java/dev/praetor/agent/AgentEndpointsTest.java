@@ -28,6 +28,7 @@ import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.route.QueryTimes;
+import dev.praetor.server.settings.ConnectSettings;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.settings.ServerTimings;
@@ -95,7 +96,8 @@ class AgentEndpointsTest {
                         AclSettings.OFF,
                         ServerTimings.DEFAULT,
                         WatchSettings.DEFAULT,
-                        List.of()),
+                        List.of(),
+                        ConnectSettings.DEFAULT),
                 timers,
                 (message, cause) -> {});
         cache = new AgentCache(new MarkedReads(server.router()), Clock.SYSTEM, timers, random, 100);

@@ -29,6 +29,9 @@ import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ServiceConfigEntryBuilder;
+import dev.praetor.model.connect.CAConfigurationCodec;
+import dev.praetor.model.connect.CALeafRequest;
+import dev.praetor.model.connect.CARequest;
 import dev.praetor.model.coordinate.CoordinateBatch;
 import dev.praetor.model.federation.FederationState;
 import dev.praetor.model.federation.FederationStateRequest;
@@ -51,6 +54,7 @@ import dev.praetor.model.session.SessionBuilder;
 import dev.praetor.model.session.SessionRequest;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.connect.CaStateModule;
 import dev.praetor.state.mesh.VirtualIpStateModule;
 import dev.praetor.state.modules.MessageType;
 import java.time.Instant;
@@ -123,6 +127,17 @@ public final class Commands {
                                         .token("its own")
                                         .build(),
                                 write)),
+                new Command(
+                        CaStateModule.CONNECT_CA,
+                        new CARequest(
+                                CARequest.SET_ROOTS_AND_CONFIG,
+                                "dc1",
+                                7,
+                                null,
+                                CAConfigurationCodec.ZERO,
+                                null,
+                                write)),
+                new Command(CaStateModule.CONNECT_CA_LEAF, CALeafRequest.INCREMENT_INDEX),
                 new Command(
                         MessageType.FEDERATION_STATE,
                         new FederationStateRequest(

@@ -18,6 +18,7 @@ public final class AllMethods {
                     AclMethods.class,
                     CatalogMethods.class,
                     ConfigMethods.class,
+                    ConnectCaMethods.class,
                     CoordinateMethods.class,
                     FeatureMethods.class,
                     FederationMethods.class,

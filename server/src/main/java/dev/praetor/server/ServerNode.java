@@ -13,12 +13,15 @@ import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.SnapshotRpcHandler;
 import dev.praetor.server.auth.TokenResolver;
 import dev.praetor.server.autopilot.AutopilotOverview;
+import dev.praetor.server.ca.CaTools;
+import dev.praetor.server.ca.MeshCa;
 import dev.praetor.server.cluster.Pools;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.dispatch.AclChanges;
 import dev.praetor.server.dispatch.Services;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.acl.AclModule;
+import dev.praetor.server.endpoint.ca.CaModule;
 import dev.praetor.server.endpoint.catalog.CatalogModule;
 import dev.praetor.server.endpoint.config.ConfigModule;
 import dev.praetor.server.endpoint.coordinate.CoordinateModule;
@@ -83,6 +86,7 @@ public final class ServerNode implements AutoCloseable {
     private final RequestRouting routing;
     private final Registrations registrations;
     private final Router router;
+    private final MeshCa meshCa;
     private final SnapshotService snapshots;
     private final CallHandler calls;
     private final StreamAdmission admission;
@@ -134,6 +138,8 @@ public final class ServerNode implements AutoCloseable {
                 tools.leaderObserver());
         routing = new RequestRouting(settings, tools, consensus, replication);
         aclChanges.attach(routing.guard());
+        meshCa = new MeshCa(new CaTools(
+                settings, consensus, replication.primary(), tools.clock(), tools.timers(), tools.readExecutor()));
         ServerContext context = new ServerContext(
                 settings,
                 tools,
@@ -145,7 +151,8 @@ public final class ServerNode implements AutoCloseable {
                 replication,
                 gate,
                 new PoolBroadcast(tools.pools().lan()),
-                nodeNames);
+                nodeNames,
+                meshCa);
         LeaderTasks leaderTasks = new LeaderTasks(tools.leaderExecutor(), tools.timers(), nodeNames);
         registrations = new Registrations(leaderTasks);
         modules.forEach(module -> module.register(registrations, context));
@@ -155,6 +162,7 @@ public final class ServerNode implements AutoCloseable {
 
         Services services = registrations.services();
         router = routing.createRouter(services, gate);
+        meshCa.attach(router);
         calls = new RpcCalls(services, router);
         snapshots = routing.createSnapshotService(watches.metaSource());
         admission = routing.createStreamAdmission();
@@ -181,6 +189,7 @@ public final class ServerNode implements AutoCloseable {
                 operator,
                 new MembershipModule(),
                 new ReplicationModule(),
+                new CaModule(),
                 new CatalogModule(),
                 new CoordinateModule(),
                 new FeatureModule(),
@@ -305,6 +314,11 @@ public final class ServerNode implements AutoCloseable {
     /** Returns the watch engine, for change streams and metrics. */
     public Watches watches() {
         return watches;
+    }
+
+    /** Returns the mesh CA. */
+    public MeshCa meshCa() {
+        return meshCa;
     }
 
     /** Returns the health of the servers, for metrics. */

@@ -25,6 +25,7 @@ import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.AclSettings;
+import dev.praetor.server.settings.ConnectSettings;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.settings.ServerTimings;
@@ -77,7 +78,8 @@ class DurableServerTest {
                 AclSettings.OFF,
                 TIMINGS,
                 WatchSettings.DEFAULT,
-                List.of());
+                List.of(),
+                ConnectSettings.DEFAULT);
         return ServerNode.start(settings, timers, (message, cause) -> {
             throw new AssertionError(message, cause);
         });

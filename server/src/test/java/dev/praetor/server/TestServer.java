@@ -23,6 +23,7 @@ import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.module.LogObserver;
 import dev.praetor.server.module.ServerTools;
+import dev.praetor.server.settings.ConnectSettings;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.settings.ServerTimings;
@@ -125,7 +126,8 @@ public final class TestServer implements AutoCloseable {
                 acl,
                 ServerTimings.DEFAULT,
                 WatchSettings.DEFAULT,
-                List.of());
+                List.of(),
+                ConnectSettings.DEFAULT);
     }
 
     /** An RPC in progress and its outcome. */

@@ -20,31 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DebugConfig {
 
-    private static final Map<String, String> CA_KEYS = Map.ofEntries(
-            Map.entry("private_key", "PrivateKey"),
-            Map.entry("root_cert", "RootCert"),
-            Map.entry("intermediate_cert_ttl", "IntermediateCertTTL"),
-            Map.entry("address", "Address"),
-            Map.entry("token", "Token"),
-            Map.entry("root_pki_path", "RootPKIPath"),
-            Map.entry("root_pki_namespace", "RootPKINamespace"),
-            Map.entry("intermediate_pki_path", "IntermediatePKIPath"),
-            Map.entry("intermediate_pki_namespace", "IntermediatePKINamespace"),
-            Map.entry("ca_file", "CAFile"),
-            Map.entry("ca_path", "CAPath"),
-            Map.entry("cert_file", "CertFile"),
-            Map.entry("key_file", "KeyFile"),
-            Map.entry("tls_server_name", "TLSServerName"),
-            Map.entry("tls_skip_verify", "TLSSkipVerify"),
-            Map.entry("existing_arn", "ExistingARN"),
-            Map.entry("delete_on_exit", "DeleteOnExit"),
-            Map.entry("leaf_cert_ttl", "LeafCertTTL"),
-            Map.entry("csr_max_per_second", "CSRMaxPerSecond"),
-            Map.entry("csr_max_concurrent", "CSRMaxConcurrent"),
-            Map.entry("private_key_type", "PrivateKeyType"),
-            Map.entry("private_key_bits", "PrivateKeyBits"),
-            Map.entry("root_cert_ttl", "RootCertTTL"));
-
     private final RuntimeConfig config;
     private final Settings settings;
     private final DebugTree tree = DebugTree.load("debug-config.json");
@@ -194,10 +169,7 @@ public final class DebugConfig {
                     case PERMISSIVE -> 1L;
                     case ENFORCING -> 2L;
                 });
-        Map<String, Object> authority = new LinkedHashMap<>();
-        Settings.mapOf(settings.find("connect.ca_config"))
-                .forEach((key, value) -> authority.put(CA_KEYS.getOrDefault(key, key), value));
-        put("ConnectCAConfig", authority);
+        put("ConnectCAConfig", ConnectConfig.caConfig(settings));
         put(
                 "ConfigEntryBootstrap",
                 settings.objects("config_entries.bootstrap").stream()

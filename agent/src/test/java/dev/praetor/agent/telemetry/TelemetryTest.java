@@ -32,6 +32,7 @@ import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.members.ServerTags;
+import dev.praetor.server.settings.ConnectSettings;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.settings.ServerTimings;
@@ -251,7 +252,8 @@ class TelemetryTest {
                 AclSettings.OFF,
                 ServerTimings.DEFAULT,
                 WatchSettings.DEFAULT,
-                List.of());
+                List.of(),
+                ConnectSettings.DEFAULT);
         Pool lan = ServerTags.standalone(settings).lan();
         assertThat(json()).doesNotContain("state.nodes");
         try (ServerNode node = ServerNode.start(settings, timers, (message, cause) -> {})) {

@@ -4,6 +4,7 @@ import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.auth.AclSettings;
+import dev.praetor.server.settings.ConnectSettings;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.settings.ServerTimings;
@@ -45,7 +46,8 @@ public final class GuardedNode {
                 acl,
                 ServerTimings.DEFAULT,
                 WatchSettings.DEFAULT,
-                List.of());
+                List.of(),
+                ConnectSettings.DEFAULT);
         return ServerNode.start(settings, timers, (message, cause) -> {});
     }
 }

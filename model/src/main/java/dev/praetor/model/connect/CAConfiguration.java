@@ -7,6 +7,7 @@ import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.JsonSkip;
 import dev.praetor.model.wire.Key;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,14 @@ public record CAConfiguration(
 
     public String trustDomain() {
         return SpiffeId.Signing.ofCluster(clusterId).host();
+    }
+
+    public CAConfiguration at(RaftIndex indexes) {
+        return new CAConfiguration(clusterId, provider, config, state, forceWithoutCrossSigning, indexes);
+    }
+
+    public boolean hasSameSettings(CAConfiguration other) {
+        return provider.equals(other.provider) && Objects.equals(config, other.config);
     }
 
     /** Omits the settings. */

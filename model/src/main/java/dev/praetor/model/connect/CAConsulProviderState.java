@@ -9,7 +9,6 @@ import dev.praetor.model.wire.Key;
  * The key and certificates of the built-in provider.
  *
  * @param id a hash of the settings that select the key
- * @param rootCert empty in a secondary datacenter
  * @param intermediateCert empty in the primary datacenter
  */
 @GoStruct("CAConsulProviderState")
@@ -19,6 +18,10 @@ public record CAConsulProviderState(
         String rootCert,
         String intermediateCert,
         @Inline RaftIndex raftIndex) {
+
+    public CAConsulProviderState at(RaftIndex indexes) {
+        return new CAConsulProviderState(id, privateKey, rootCert, intermediateCert, indexes);
+    }
 
     /** Omits the key. */
     @Override

@@ -9,10 +9,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the CA's state. As an RPC request, it carries only a new configuration.
+ * Replaces the CA's state. As an RPC request, it carries only a new configuration.
  *
- * @param op one of the constants
- * @param index the index that the roots must still have
+ * @param op {@link #SET_ROOTS_AND_CONFIG} in the log
+ * @param index the index of the last change to the state that this replaces
  */
 @GoStruct("CARequest")
 public record CARequest(
@@ -25,9 +25,5 @@ public record CARequest(
         @Inline WriteRequest writeRequest)
         implements AddressedWrite {
 
-    public static final String SET_ROOTS = "set-roots";
-    public static final String SET_CONFIG = "set-config";
     public static final String SET_ROOTS_AND_CONFIG = "set-roots-config";
-    public static final String SET_PROVIDER_STATE = "set-provider-state";
-    public static final String DELETE_PROVIDER_STATE = "delete-provider-state";
 }

@@ -46,6 +46,10 @@ public record CARoot(
         return intermediateCerts == null ? List.of() : intermediateCerts;
     }
 
+    public CARoot at(RaftIndex indexes) {
+        return CARootBuilder.from(this).raftIndex(indexes).build();
+    }
+
     /** Omits the key. */
     @Override
     public String toString() {

@@ -8,41 +8,45 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Runs asynchronous operations in order, each after the previous one has completed. Thread-safe; the queue is owned by
- * the executor.
+ * Runs asynchronous operations in order, each after the previous one has completed. Thread-safe.
  */
-final class SerialOperations {
+public final class SerialOperations {
 
     private final Executor executor;
-    /** The running operation, followed by those that wait. */
+    /** The running operation, followed by those that wait. Guarded by this. */
     private final Queue<Runnable> queue = new ArrayDeque<>();
 
-    /**
-     * @param executor runs one task at a time
-     */
-    SerialOperations(Executor executor) {
+    public SerialOperations(Executor executor) {
         this.executor = executor;
     }
 
     /** Queues an operation, which starts on the executor. It runs even if the reply is canceled. */
-    <T> Reply<T> submit(Supplier<Reply<T>> operation) {
+    public <T> Reply<T> submit(Supplier<Reply<T>> operation) {
         PendingReply<T> reply = new PendingReply<>();
         Runnable start = () -> Reply.done().then(_ -> operation.get()).whenDone(outcome -> {
             executor.execute(this::startNext);
             reply.complete(outcome);
         });
         executor.execute(() -> {
-            queue.add(start);
-            if (queue.size() == 1) {
+            if (enqueue(start)) {
                 start.run();
             }
         });
         return reply;
     }
 
+    /** Returns whether the operation is first in the queue. */
+    private synchronized boolean enqueue(Runnable operation) {
+        queue.add(operation);
+        return queue.size() == 1;
+    }
+
     private void startNext() {
-        queue.remove();
-        Runnable next = queue.peek();
+        Runnable next;
+        synchronized (this) {
+            queue.remove();
+            next = queue.peek();
+        }
         if (next != null) {
             next.run();
         }

@@ -4,6 +4,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.server.auth.TokenResolver;
+import dev.praetor.server.ca.MeshCa;
 import dev.praetor.server.cluster.Pools;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.events.EventBroadcast;
@@ -24,6 +25,7 @@ import java.util.function.UnaryOperator;
  * @param features reports which features the cluster supports
  * @param events broadcasts events in the LAN pool
  * @param nodeNames resolves a Raft peer's ID to its node name
+ * @param meshCa the mesh CA, which initializes on first use
  */
 public record ServerContext(
         ServerSettings settings,
@@ -36,7 +38,8 @@ public record ServerContext(
         Replication replication,
         FeatureGate features,
         EventBroadcast events,
-        UnaryOperator<String> nodeNames) {
+        UnaryOperator<String> nodeNames,
+        MeshCa meshCa) {
 
     /** Returns the name of the local datacenter. */
     public String datacenter() {

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param acl the ACL settings
  * @param watches limits of the watch engine
  * @param bootstrapEntries config entries that the leader creates unless one of the same kind and name exists
+ * @param connect the service mesh settings
  */
 public record ServerSettings(
         String datacenter,
@@ -53,7 +54,8 @@ public record ServerSettings(
         AclSettings acl,
         ServerTimings timings,
         WatchSettings watches,
-        List<ConfigEntry> bootstrapEntries) {
+        List<ConfigEntry> bootstrapEntries,
+        ConnectSettings connect) {
 
     public ServerSettings {
         bootstrapEntries = List.copyOf(bootstrapEntries);

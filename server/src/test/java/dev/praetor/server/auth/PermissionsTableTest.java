@@ -9,6 +9,8 @@ import dev.praetor.model.acl.ACLPolicySetRequest;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenSetRequest;
+import dev.praetor.model.connect.LeafRequest;
+import dev.praetor.model.connect.SpiffeId;
 import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.search.IndexedSearchAnswer;
@@ -43,6 +45,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -112,6 +115,19 @@ class PermissionsTableTest {
     private static TestServer startServer(boolean keyList) {
         return new TestServer(new AclSettings(
                 true, false, "extend-cache", keyList, ROOT, UnaryOperator.identity(), Duration.ofMinutes(1)));
+    }
+
+    /** Returns a signing request, escaped for a JSON string. */
+    private static String csr(SpiffeId id) {
+        return LeafRequest.generate(id, List.of(), List.of()).csrPem().replace("\n", "\\n");
+    }
+
+    @BeforeAll
+    void generateSigningRequests() {
+        variables.put("service-csr", csr(new SpiffeId.Service("test.consul", "dc1", "web")));
+        variables.put("agent-csr", csr(new SpiffeId.Agent("test.consul", "dc1", "n1")));
+        variables.put("gateway-csr", csr(new SpiffeId.MeshGateway("test.consul", "dc1")));
+        variables.put("server-csr", csr(new SpiffeId.Server("test.consul", "dc1")));
     }
 
     @AfterAll

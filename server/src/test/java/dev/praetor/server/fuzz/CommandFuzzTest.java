@@ -18,6 +18,7 @@ import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
+import dev.praetor.state.connect.CaStateModule;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.snapshot.RestoreSteps;
 import java.io.IOException;
@@ -63,6 +64,8 @@ final class CommandFuzzTest {
                 effective.addAll(server.effective);
             }
         }
+        // This command only takes an index.
+        effective.add(CaStateModule.CONNECT_CA_LEAF);
         assertThat(effective)
                 .as("types whose generator reached the state")
                 .containsExactlyInAnyOrder(MessageType.values());

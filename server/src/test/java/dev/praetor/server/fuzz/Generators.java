@@ -51,6 +51,12 @@ import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.EntryReader;
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.connect.CAConfiguration;
+import dev.praetor.model.connect.CAConsulProviderState;
+import dev.praetor.model.connect.CALeafRequest;
+import dev.praetor.model.connect.CARequest;
+import dev.praetor.model.connect.CARoot;
+import dev.praetor.model.connect.CARootBuilder;
 import dev.praetor.model.coordinate.CoordinateBatch;
 import dev.praetor.model.coordinate.CoordinateUpdateRequest;
 import dev.praetor.model.federation.FederationState;
@@ -93,6 +99,7 @@ import dev.praetor.model.wire.JsonReader;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.ConfigMethods;
+import dev.praetor.protocol.ConnectCaMethods;
 import dev.praetor.protocol.CoordinateMethods;
 import dev.praetor.protocol.FederationMethods;
 import dev.praetor.protocol.IntentionMethods;
@@ -239,6 +246,8 @@ final class Generators {
                         new ACLAuthMethodBatchDeleteRequest(List.of(name())),
                         AclMethods.AUTH_METHOD_DELETE,
                         new ACLAuthMethodDeleteRequest(name(), "dc1", TOKEN));
+            case "CONNECT_CA" -> caChange();
+            case "CONNECT_CA_LEAF" -> new Input(CALeafRequest.INCREMENT_INDEX, null);
             case "FEDERATION_STATE" -> both(FederationMethods.APPLY, federationState());
             case "CONFIG_ENTRY" -> config();
             case "SYSTEM_METADATA" ->
@@ -452,6 +461,16 @@ final class Generators {
                 .type("jwt")
                 .config(Map.of("JWTValidationPubKeys", List.of(PUBLIC_KEY)))
                 .build();
+    }
+
+    private Input caChange() {
+        CAConfiguration config =
+                new CAConfiguration(id(), "consul", Map.of("LeafCertTTL", any("2h", "3h")), null, false, NO_INDEX);
+        CARoot root = new CARootBuilder().id(name()).active(true).build();
+        CAConsulProviderState key = new CAConsulProviderState(name(), "", "", "", NO_INDEX);
+        return both(
+                ConnectCaMethods.CONFIGURATION_SET,
+                new CARequest(CARequest.SET_ROOTS_AND_CONFIG, "dc1", 0, List.of(root), config, key, TOKEN));
     }
 
     private FederationStateRequest federationState() {

@@ -21,6 +21,7 @@ import dev.praetor.server.members.ServerRule;
 import dev.praetor.server.members.ServerTags;
 import dev.praetor.server.module.LogObserver;
 import dev.praetor.server.module.ServerTools;
+import dev.praetor.server.settings.ConnectSettings;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.state.Applied;
 import dev.praetor.state.ChangeSet;
@@ -149,7 +150,8 @@ final class ReplicatedServer implements AutoCloseable {
                         Duration.ofMinutes(1)),
                 plain.timings(),
                 plain.watches(),
-                List.of());
+                List.of(),
+                ConnectSettings.DEFAULT);
     }
 
     private CommitListener recording(StateMachine machine, CommitListener listener) {

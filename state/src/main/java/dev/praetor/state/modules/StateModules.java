@@ -2,6 +2,7 @@ package dev.praetor.state.modules;
 
 import dev.praetor.state.acl.AclStateModule;
 import dev.praetor.state.config.ConfigEntryStateModule;
+import dev.praetor.state.connect.CaStateModule;
 import dev.praetor.state.coordinate.CoordinateStateModule;
 import dev.praetor.state.federation.FederationStateModule;
 import dev.praetor.state.kv.KeyStateModule;
@@ -23,6 +24,7 @@ public final class StateModules {
     public static final Schema SCHEMA = Schema.of(List.of(
             AclStateModule.MODULE,
             AutopilotStateModule.MODULE,
+            CaStateModule.MODULE,
             CatalogStateModule.MODULE,
             ConfigEntryStateModule.MODULE,
             CoordinateStateModule.MODULE,

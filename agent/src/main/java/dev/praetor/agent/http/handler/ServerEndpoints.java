@@ -3,6 +3,7 @@ package dev.praetor.agent.http.handler;
 import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.Routes;
+import dev.praetor.agent.http.handler.ca.CaEndpoints;
 import dev.praetor.agent.http.handler.catalog.CatalogEndpoints;
 import dev.praetor.agent.http.handler.config.ConfigEndpoints;
 import dev.praetor.agent.http.handler.federation.FederationEndpoints;
@@ -33,6 +34,7 @@ public final class ServerEndpoints {
         StatusEndpoints.register(routes, api);
         OperatorEndpoints.register(routes, api);
         RemoveEndpoint.register(routes, api);
+        CaEndpoints.register(routes, api);
         FederationEndpoints.register(routes, api);
         PraetorEndpoints.register(routes, api);
     }

@@ -1,0 +1,59 @@
+package dev.praetor.agent.config;
+
+import dev.praetor.server.settings.ConnectSettings;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Reads the {@code connect} settings for a server. Pure. */
+public final class ConnectConfig {
+
+    private static final Map<String, String> CA_KEYS = Map.ofEntries(
+            Map.entry("private_key", "PrivateKey"),
+            Map.entry("root_cert", "RootCert"),
+            Map.entry("intermediate_cert_ttl", "IntermediateCertTTL"),
+            Map.entry("address", "Address"),
+            Map.entry("token", "Token"),
+            Map.entry("root_pki_path", "RootPKIPath"),
+            Map.entry("root_pki_namespace", "RootPKINamespace"),
+            Map.entry("intermediate_pki_path", "IntermediatePKIPath"),
+            Map.entry("intermediate_pki_namespace", "IntermediatePKINamespace"),
+            Map.entry("ca_file", "CAFile"),
+            Map.entry("ca_path", "CAPath"),
+            Map.entry("cert_file", "CertFile"),
+            Map.entry("key_file", "KeyFile"),
+            Map.entry("tls_server_name", "TLSServerName"),
+            Map.entry("tls_skip_verify", "TLSSkipVerify"),
+            Map.entry("existing_arn", "ExistingARN"),
+            Map.entry("delete_on_exit", "DeleteOnExit"),
+            Map.entry("leaf_cert_ttl", "LeafCertTTL"),
+            Map.entry("csr_max_per_second", "CSRMaxPerSecond"),
+            Map.entry("csr_max_concurrent", "CSRMaxConcurrent"),
+            Map.entry("private_key_type", "PrivateKeyType"),
+            Map.entry("private_key_bits", "PrivateKeyBits"),
+            Map.entry("root_cert_ttl", "RootCertTTL"));
+
+    private ConnectConfig() {}
+
+    /** The CA starts with the cluster only if the configuration asks for a CA or for certificates from it. */
+    public static ConnectSettings of(Settings settings) {
+        String provider = settings.text("connect.ca_provider", "");
+        Map<String, Object> config = caConfig(settings);
+        boolean issuesToAgents = settings.flag("auto_encrypt.allow_tls", false)
+                || settings.flag("auto_config.authorization.enabled", false);
+        String domain = settings.text("domain", "consul");
+        return new ConnectSettings(
+                settings.flag("connect.enabled", true) || issuesToAgents,
+                provider,
+                config,
+                domain.endsWith(".") ? domain.substring(0, domain.length() - 1) : domain,
+                issuesToAgents || !provider.isEmpty() || !config.isEmpty());
+    }
+
+    /** Returns {@code connect.ca_config} with the keys of the HTTP API. */
+    static Map<String, Object> caConfig(Settings settings) {
+        Map<String, Object> config = new LinkedHashMap<>();
+        Settings.mapOf(settings.find("connect.ca_config"))
+                .forEach((key, value) -> config.put(CA_KEYS.getOrDefault(key, key), value));
+        return config;
+    }
+}

@@ -1,0 +1,107 @@
+package dev.praetor.agent.http.handler.ca;
+
+import dev.praetor.agent.http.Api;
+import dev.praetor.agent.http.CommonParameters;
+import dev.praetor.agent.http.HttpError;
+import dev.praetor.agent.http.JsonBody;
+import dev.praetor.agent.http.QueryMetaHeaders;
+import dev.praetor.agent.http.Request;
+import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Routes;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.connect.CAConfiguration;
+import dev.praetor.model.connect.CAConfigurationCodec;
+import dev.praetor.model.connect.CARequest;
+import dev.praetor.model.connect.CaErrors;
+import dev.praetor.model.connect.IndexedCARoots;
+import dev.praetor.model.connect.IndexedCARootsCodec;
+import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.wire.JsonWriter;
+import dev.praetor.protocol.ConnectCaMethods;
+import dev.praetor.protocol.RpcResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** {@code /v1/connect/ca}; rows 123 to 125. */
+public final class CaEndpoints {
+
+    private static final Set<String> TRUE = Set.of("1", "t", "T", "true", "TRUE", "True");
+    private static final Set<String> FALSE = Set.of("", "0", "f", "F", "false", "FALSE", "False");
+
+    private final Api api;
+    private final CommonParameters common;
+
+    private CaEndpoints(Api api) {
+        this.api = api;
+        this.common = api.parameters();
+    }
+
+    public static void register(Routes routes, Api api) {
+        CaEndpoints endpoints = new CaEndpoints(api);
+        routes.route("/v1/connect/ca/roots", List.of("GET"), endpoints::roots);
+        routes.route(
+                "/v1/connect/ca/configuration",
+                List.of("GET", "PUT"),
+                request -> request.method().equals("GET")
+                        ? endpoints.configuration(request)
+                        : endpoints.configure(request));
+    }
+
+    private Reply<Response> roots(Request request) {
+        DCSpecificRequest query = query(request);
+        byte[] parameter = request.parameters().firstBytes("pem");
+        String pem = parameter == null ? "" : new String(parameter, StandardCharsets.UTF_8);
+        if (!TRUE.contains(pem) && !FALSE.contains(pem)) {
+            throw new HttpError(400, "The 'pem' query parameter must be a boolean value");
+        }
+        return QueryMetaHeaders.onFailure(api.router()
+                .call(ConnectCaMethods.ROOTS, query, common.caller(request))
+                .map(RpcResponse::value)
+                .map(roots -> TRUE.contains(pem)
+                        ? chain(roots)
+                        : Response.json(JsonWriter.encode(roots, IndexedCARootsCodec.INSTANCE))
+                                .with(QueryMetaHeaders.headers(roots.meta()))));
+    }
+
+    private static Response chain(IndexedCARoots roots) {
+        String chain = roots.all().stream()
+                .flatMap(root -> Stream.concat(Stream.of(root.rootCert()), root.intermediates().stream()))
+                .map(pem -> pem.endsWith("\n") ? pem : pem + "\n")
+                .collect(Collectors.joining());
+        return new Response(
+                200, "application/pem-certificate-chain", List.of(), chain.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Reply<Response> configuration(Request request) {
+        return api.router()
+                .call(ConnectCaMethods.CONFIGURATION_GET, query(request), common.caller(request))
+                .map(response -> Response.json(JsonWriter.encode(response.value(), CAConfigurationCodec.INSTANCE)));
+    }
+
+    private Reply<Response> configure(Request request) {
+        CAConfiguration config = JsonBody.strict(
+                request, CAConfigurationCodec.INSTANCE, "Request decode failed: ", CAConfigurationCodec.ZERO);
+        CARequest call = new CARequest(
+                "", common.datacenter(request), 0, null, config, null, new WriteRequest(common.token(request)));
+        return api.router()
+                .call(ConnectCaMethods.CONFIGURATION_SET, call, common.caller(request))
+                .map(_ -> Response.empty())
+                .otherwise(cause -> Reply.failed(
+                        String.valueOf(cause.getMessage()).endsWith(CaErrors.STATE_READ_ONLY)
+                                ? new HttpError(
+                                        400,
+                                        "Provider State is read-only. It must be omitted or identical to the current"
+                                                + " value")
+                                : cause));
+    }
+
+    private DCSpecificRequest query(Request request) {
+        return new DCSpecificRequest(
+                common.datacenter(request), null, QuerySourceCodec.ZERO, "", common.options(request));
+    }
+}

@@ -1,0 +1,322 @@
+package dev.praetor.server.ca;
+
+import dev.praetor.base.go.GoDuration;
+import dev.praetor.base.pki.Certificate;
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Timers;
+import dev.praetor.model.connect.CAConfiguration;
+import dev.praetor.model.connect.CAConfigurationBuilder;
+import dev.praetor.model.connect.CARoot;
+import dev.praetor.model.connect.CaErrors;
+import dev.praetor.model.connect.IndexedCARoots;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.TryAgainException;
+import dev.praetor.server.ca.provider.CaProvider;
+import dev.praetor.server.feature.SerialOperations;
+import dev.praetor.state.connect.CaTables;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the CA during one leader's term: initializes it, applies configuration changes, follows the primary datacenter,
+ * and hourly renews intermediates and prunes old roots. Thread-safe; transitions run one at a time.
+ */
+final class CaManager {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.connect.ca");
+    private static final Duration MAINTENANCE_PERIOD = Duration.ofHours(1);
+    private static final Duration MIN_RETRY = Duration.ofSeconds(1);
+    private static final Duration MAX_RETRY = Duration.ofMinutes(1);
+    private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
+
+    private final CaTools tools;
+    private final long term;
+    private final CaLog log;
+    private final CaTransitions transitions;
+    private final SerialOperations serial;
+    private final SignLimiter limiter;
+    private volatile @Nullable Authority authority;
+
+    // Guarded by this.
+    private final List<PendingReply<Authority>> waiters = new ArrayList<>();
+    private boolean closed;
+    private Duration retryDelay = MIN_RETRY;
+    private Timers.@Nullable Timeout timer;
+    private @Nullable Reply<IndexedCARoots> primaryWatch;
+    private @Nullable Throwable lastFailure;
+    private long lastFailureNanos;
+
+    CaManager(CaTools tools, long term) {
+        this.tools = tools;
+        this.term = term;
+        this.log = new CaLog(tools.consensus(), term);
+        this.transitions = new CaTransitions(tools, log);
+        this.serial = new SerialOperations(task -> {
+            try {
+                tools.executor().execute(task);
+            } catch (RejectedExecutionException overloaded) {
+                task.run();
+            }
+        });
+        this.limiter = new SignLimiter(tools.clock(), tools.timers());
+    }
+
+    long term() {
+        return term;
+    }
+
+    CaLog log() {
+        return log;
+    }
+
+    SignLimiter limiter() {
+        return limiter;
+    }
+
+    @Nullable
+    Authority current() {
+        return authority;
+    }
+
+    /** Initializes the CA if necessary. Callers share one attempt, and briefly its failure. */
+    Reply<Authority> ready() {
+        PendingReply<Authority> reply = new PendingReply<>();
+        synchronized (this) {
+            Authority working = authority;
+            if (working != null) {
+                return Reply.of(working);
+            }
+            if (lastFailure != null && tools.clock().nanoTime() - lastFailureNanos < MIN_RETRY.toNanos()) {
+                return Reply.failed(lastFailure);
+            }
+            waiters.add(reply);
+            if (waiters.size() > 1) {
+                return reply;
+            }
+        }
+        serial.submit(this::initialize).whenDone(outcome -> {
+            List<PendingReply<Authority>> done;
+            synchronized (this) {
+                done = List.copyOf(waiters);
+                waiters.clear();
+            }
+            done.forEach(waiter -> waiter.complete(outcome));
+        });
+        return reply;
+    }
+
+    private Reply<Authority> initialize() {
+        Authority working = authority;
+        if (working != null) {
+            return Reply.of(working);
+        }
+        return supervised(() -> transitions.storedConfig().then(config -> {
+            CARoot root = CaTables.activeRoot(tools.state());
+            return tools.isPrimary() || root == null
+                    ? transitions.apply(config, null, false)
+                    : transitions
+                            .resume(config, root)
+                            .otherwise(_ -> Reply.done().then(_ -> transitions.apply(config, null, false)));
+        }));
+    }
+
+    /** Applies an operator's configuration. It continues even if the caller cancels. */
+    Reply<Authority> configure(CAConfiguration requested) {
+        PendingReply<Authority> reply = new PendingReply<>();
+        // A broken provider must not prevent its own replacement.
+        ready().whenDone(_ -> serial.submit(() -> transitions.storedConfig().then(stored -> change(stored, requested)))
+                .whenDone(reply::complete));
+        return reply;
+    }
+
+    private Reply<Authority> change(CAConfiguration stored, CAConfiguration requested) {
+        if (requested.state() != null
+                && !requested.state().isEmpty()
+                && !requested.state().equals(stored.state())) {
+            throw new RpcException(CaErrors.STATE_READ_ONLY);
+        }
+        Authority previous = authority;
+        if (previous != null && stored.hasSameSettings(requested)) {
+            return Reply.of(previous);
+        }
+        CAConfiguration config = CAConfigurationBuilder.from(requested)
+                .clusterId(stored.clusterId())
+                .state(requested.provider().equals(stored.provider()) ? stored.state() : null)
+                .build();
+        return transitions
+                .apply(config, previous, true)
+                .map(next -> {
+                    install(next);
+                    if (previous != null) {
+                        previous.provider().retire(config);
+                    }
+                    return next;
+                })
+                .otherwise(cause -> {
+                    // The attempt may have changed an external provider, or been committed after all.
+                    schedule(MIN_RETRY);
+                    return Reply.failed(cause);
+                });
+    }
+
+    private void maintain() {
+        serial.submit(() -> {
+                    Authority working = authority;
+                    if (working == null) {
+                        return initialize();
+                    }
+                    warnOfExpiry(working);
+                    return supervised(
+                            () -> transitions.storedConfig().then(config -> transitions.apply(config, working, false)));
+                })
+                .whenDone(_ -> {});
+    }
+
+    /** Installs a transition's result, or logs its failure and schedules a retry. */
+    private Reply<Authority> supervised(Supplier<Reply<Authority>> transition) {
+        return Reply.done()
+                .then(_ -> isClosed() ? Reply.<Authority>failed(stopped()) : transition.get())
+                .map(this::install)
+                .otherwise(cause -> {
+                    failed(cause);
+                    return Reply.failed(cause);
+                });
+    }
+
+    private Authority install(Authority next) {
+        Authority previous;
+        synchronized (this) {
+            if (closed) {
+                next.provider().close();
+                throw stopped();
+            }
+            previous = authority;
+            authority = next;
+            lastFailure = null;
+            retryDelay = MIN_RETRY;
+        }
+        if (previous == null) {
+            warnOfExpiry(next);
+        } else if (!previous.provider().equals(next.provider())) {
+            previous.provider().close();
+        }
+        schedule(MAINTENANCE_PERIOD);
+        if (!tools.isPrimary()) {
+            watchPrimary(0);
+        }
+        return next;
+    }
+
+    private void failed(Throwable cause) {
+        Duration delay;
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            lastFailure = cause;
+            lastFailureNanos = tools.clock().nanoTime();
+            delay = retryDelay;
+            retryDelay = Collections.min(List.of(delay.multipliedBy(2), MAX_RETRY));
+        }
+        LOG.atError()
+                .addKeyValue("error", cause.getMessage())
+                .addKeyValue("retry_in", GoDuration.format(delay))
+                .log(authority == null ? "failed to initialize the mesh CA" : "failed to update the mesh CA");
+        schedule(delay);
+    }
+
+    private synchronized void schedule(Duration delay) {
+        if (timer != null) {
+            timer.cancel();
+        }
+        timer = closed ? null : tools.timers().schedule(delay, this::maintain);
+    }
+
+    /** Waits for the primary's active root to change. After that, or an error, the next transition restarts the watch. */
+    private void watchPrimary(long index) {
+        Reply<IndexedCARoots> watch;
+        synchronized (this) {
+            if (closed || primaryWatch != null) {
+                return;
+            }
+            watch = transitions.primaryRoots(
+                    new QueryOptionsBuilder().minQueryIndex(index).build());
+            primaryWatch = watch;
+        }
+        watch.whenDone(outcome -> {
+            synchronized (this) {
+                primaryWatch = null;
+            }
+            Authority working = authority;
+            switch (outcome) {
+                case Outcome.Failure<IndexedCARoots>(Throwable cause) -> failed(cause);
+                case Outcome.Success<IndexedCARoots>(IndexedCARoots roots) -> {
+                    if (working != null
+                            && roots.activeRootId().equals(working.root().id())) {
+                        watchPrimary(Math.max(1, roots.meta().index()));
+                    } else {
+                        maintain();
+                    }
+                }
+            }
+        });
+    }
+
+    private void warnOfExpiry(Authority working) {
+        Instant now = tools.now();
+        Instant soon = now.plus(EXPIRY_WARNING);
+        if (working.root().notAfter().isBefore(soon)) {
+            LOG.atWarn()
+                    .addKeyValue("expires", working.root().notAfter())
+                    .log("the mesh CA's root certificate is about to expire; rotate it with 'connect ca set-config'");
+        }
+        // A short-lived intermediate is always close to expiry, so warn only if its renewal is overdue.
+        Certificate signing = working.signer().certificate();
+        if (!signing.fingerprint().equals(working.root().id())
+                && signing.notAfter().isBefore(soon)
+                && CaProvider.isDueForRenewal(signing, now.minus(MAINTENANCE_PERIOD))) {
+            LOG.atWarn()
+                    .addKeyValue("expires", signing.notAfter())
+                    .log("the mesh CA's signing certificate is about to expire and has not been renewed");
+        }
+    }
+
+    private synchronized boolean isClosed() {
+        return closed;
+    }
+
+    private static TryAgainException stopped() {
+        return new TryAgainException(CaErrors.NOT_INITIALIZED);
+    }
+
+    void close() {
+        Authority last;
+        Reply<IndexedCARoots> watch;
+        synchronized (this) {
+            closed = true;
+            last = authority;
+            authority = null;
+            watch = primaryWatch;
+            if (timer != null) {
+                timer.cancel();
+            }
+        }
+        if (watch != null) {
+            watch.cancel();
+        }
+        if (last != null) {
+            last.provider().close();
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package dev.praetor.server.ca;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.pki.Certificate;
+import dev.praetor.base.pki.SigningRequest;
+import dev.praetor.base.pki.SubjectNames;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.connect.CARoot;
+import dev.praetor.model.connect.CaErrors;
+import dev.praetor.model.connect.IssuedCert;
+import dev.praetor.model.connect.SpiffeId;
+import dev.praetor.model.feature.FeatureErrors;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.TryAgainException;
+import dev.praetor.server.ca.provider.Work;
+import dev.praetor.state.connect.CaTables;
+import java.time.Instant;
+import java.util.function.Consumer;
+
+/** Validates and signs requests on the leader. Thread-safe. */
+record CaSigning(CaTools tools, CaManager manager) {
+
+    /**
+     * Signs a leaf certificate.
+     *
+     * @param authorization throws if the caller may not have this identity
+     */
+    Reply<IssuedCert> leaf(String pem, Consumer<LeafCsr> authorization) {
+        return Work.on(tools.executor(), () -> LeafCsr.parse(pem)).then(csr -> {
+            authorization.accept(csr);
+            LeafCsr.rejectServerNames(
+                    csr.request().names(), tools.settings().connect().domain());
+            return ready().then(authority -> {
+                SubjectNames names = csr.names(authority.config().trustDomain());
+                return manager.limiter().run(authority.provider().settings(), () -> sign(csr, names));
+            });
+        });
+    }
+
+    /** Uses the latest authority, because the root may have rotated while the request waited for its turn. */
+    private Reply<IssuedCert> sign(LeafCsr csr, SubjectNames names) {
+        return verified(csr.request()).then(_ -> ready()).then(authority -> {
+            requireValid("root", authority.root().notAfter());
+            requireValid("intermediate", authority.signer().certificate().notAfter());
+            return authority.signer().signLeaf(csr.request(), names).then(leaf -> {
+                // Vault also certifies the request's common name.
+                LeafCsr.rejectServerNames(
+                        leaf.names(), tools.settings().connect().domain());
+                return manager.log().nextIndex().map(index -> {
+                    CARoot active = CaTables.activeRoot(tools.state());
+                    // An agent that has already seen the new root would take this leaf for a renewed one.
+                    if (active == null || !active.id().equals(authority.root().id())) {
+                        throw new TryAgainException("the CA's root was rotated while the certificate was being signed");
+                    }
+                    return csr.issued(leaf, authority.root(), index);
+                });
+            });
+        });
+    }
+
+    /** Signs a secondary datacenter's intermediate certificate. */
+    Reply<String> intermediate(String pem) {
+        return Work.on(tools.executor(), () -> LeafCsr.parseRequest(pem))
+                .then(this::verified)
+                .then(request -> ready().then(authority -> {
+                    String expected = new SpiffeId.Signing(authority.config().trustDomain()).uri();
+                    String uri = request.names().uris().getFirst();
+                    if (!uri.equalsIgnoreCase(expected)) {
+                        throw new RpcException("incoming CSR domain " + GoQuote.quote(uri)
+                                + " is not valid for our domain " + GoQuote.quote(expected));
+                    }
+                    requireValid("root", authority.root().notAfter());
+                    return authority.signer().signIntermediate(request).map(Certificate::pem);
+                }));
+    }
+
+    private Reply<SigningRequest> verified(SigningRequest request) {
+        return Work.on(tools.executor(), () -> {
+            request.verify();
+            return request;
+        });
+    }
+
+    private void requireValid(String what, Instant notAfter) {
+        if (notAfter.isBefore(tools.now())) {
+            throw new RpcException(what + " expired: certificate expired, expiration date: " + notAfter);
+        }
+    }
+
+    /** Initializes the CA. The cause of a failure may describe the provider, so it appears only in the server's log. */
+    Reply<Authority> ready() {
+        return manager.ready()
+                .otherwise(cause -> Reply.failed(
+                        cause instanceof RpcException
+                                        && !FeatureErrors.isUnavailable(String.valueOf(cause.getMessage()))
+                                ? new RpcException(CaErrors.NOT_INITIALIZED)
+                                : cause));
+    }
+}

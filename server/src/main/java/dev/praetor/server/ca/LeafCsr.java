@@ -1,0 +1,174 @@
+package dev.praetor.server.ca;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.pki.Certificate;
+import dev.praetor.base.pki.SigningRequest;
+import dev.praetor.base.pki.SubjectNames;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.connect.CARoot;
+import dev.praetor.model.connect.IssuedCert;
+import dev.praetor.model.connect.IssuedCertBuilder;
+import dev.praetor.model.connect.SpiffeId;
+import dev.praetor.model.request.RaftIndex;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.server.auth.Permissions;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request for a leaf certificate with exactly one SPIFFE ID (semantics.md 12.3). Its checks throw {@link RpcException}.
+ *
+ * @param uri the ID as it is written in the request
+ */
+record LeafCsr(SigningRequest request, SpiffeId id, String uri) {
+
+    private static final int MAX_LENGTH = 64 * 1024;
+
+    /** Parses any signing request, at bounded cost. */
+    static SigningRequest parseRequest(String pem) {
+        if (pem.length() > MAX_LENGTH) {
+            throw new RpcException("CSR has " + pem.length() + " characters; the limit is " + MAX_LENGTH);
+        }
+        SigningRequest request = SigningRequest.parse(pem);
+        int uris = request.names().uris().size();
+        if (uris != 1) {
+            throw new RpcException("CSR SAN contains an invalid number of URIs: " + uris);
+        }
+        if (request.hasEmail()) {
+            throw new RpcException("CSR SAN does not allow specifying email addresses");
+        }
+        return request;
+    }
+
+    static LeafCsr parse(String pem) {
+        SigningRequest request = parseRequest(pem);
+        String uri = request.names().uris().getFirst();
+        try {
+            return new LeafCsr(request, SpiffeId.parse(uri), uri);
+        } catch (IllegalArgumentException malformed) {
+            throw new RpcException(String.valueOf(malformed.getMessage()));
+        }
+    }
+
+    /** Checks the permission for the ID, and that it belongs to this datacenter. */
+    void authorize(Permissions permissions, String datacenter) {
+        switch (id) {
+            case SpiffeId.Service service -> {
+                permissions.require(Resource.SERVICE, Access.WRITE, service.service());
+                requireDefault("partition", service.partition());
+                requireDefault("namespace", service.namespace());
+                requireSame("datacenter", service.datacenter(), datacenter);
+            }
+            case SpiffeId.Agent agent -> {
+                permissions.require(Resource.NODE, Access.WRITE, agent.node());
+                requireDefault("partition", agent.partition());
+            }
+            case SpiffeId.MeshGateway gateway -> {
+                permissions.require(Resource.MESH, Access.WRITE);
+                requireDefault("partition", gateway.partition());
+                requireSame("datacenter", gateway.datacenter(), datacenter);
+            }
+            case SpiffeId.Server server -> {
+                permissions.require(Resource.ACL, Access.WRITE);
+                requireSame("datacenter", server.datacenter(), datacenter);
+            }
+            case SpiffeId.Signing _ ->
+                throw new RpcException("SPIFFE ID in CSR must be a service, mesh-gateway, or agent ID");
+        }
+    }
+
+    /**
+     * Checks that the ID is an agent's.
+     *
+     * @param node the required node name; null for any
+     */
+    void requireAgent(@Nullable String node) {
+        if (!(id instanceof SpiffeId.Agent agent)) {
+            throw new RpcException("SPIFFE ID in CSR must be an agent ID: " + uri);
+        }
+        requireDefault("partition", agent.partition());
+        if (node != null && !agent.node().equals(node)) {
+            throw new RpcException(
+                    "SPIFFE ID in CSR is for the node " + GoQuote.quote(agent.node()) + ", not " + GoQuote.quote(node));
+        }
+    }
+
+    /** Returns the names to certify. An agent may not know the trust domain yet, so its host is replaced. */
+    SubjectNames names(String trustDomain) {
+        SubjectNames names = request.names();
+        if (id instanceof SpiffeId.Agent) {
+            String path = uri.substring(uri.indexOf('/', "spiffe://".length()));
+            return new SubjectNames(List.of("spiffe://" + trustDomain + path), names.dnsNames(), names.addresses());
+        }
+        if (!id.host().equalsIgnoreCase(trustDomain)) {
+            requireSame("trust domain", id.host(), trustDomain);
+        }
+        return names;
+    }
+
+    /**
+     * Rejects DNS names that match {@code server.<datacenter>.<domain>}. Consul's agents trust the mesh CA for server
+     * connections, so such a leaf could impersonate a server.
+     */
+    static void rejectServerNames(SubjectNames names, String domain) {
+        String suffix = "." + domain.toLowerCase(Locale.ROOT);
+        for (String name : names.dnsNames()) {
+            String host = name.toLowerCase(Locale.ROOT);
+            host = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
+            if (!host.endsWith(suffix)) {
+                continue;
+            }
+            List<String> labels =
+                    List.of(host.substring(0, host.length() - suffix.length()).split("\\.", -1));
+            // Ingress gateways serve *.ingress.<domain>.
+            boolean wildcard = labels.size() == 2
+                    && labels.getFirst().contains("*")
+                    && !labels.getLast().equals("ingress");
+            // A service may be named "server", as in server.service.<domain>.
+            boolean literal = labels.size() >= 2
+                    && labels.get(labels.size() - 2).equals("server")
+                    && !Set.of("ingress", "service", "virtual").contains(labels.getLast());
+            if (wildcard || literal) {
+                throw new RpcException("CSR SAN does not allow the server name " + GoQuote.quote(name));
+            }
+        }
+    }
+
+    /** Builds the response. */
+    IssuedCert issued(Certificate leaf, CARoot root, long index) {
+        StringBuilder chain = new StringBuilder(leaf.pem());
+        root.intermediates().forEach(pem -> chain.append(pem).append(pem.endsWith("\n") ? "" : "\n"));
+        IssuedCertBuilder issued = new IssuedCertBuilder()
+                .serialNumber(leaf.serialText())
+                .certPem(chain.toString())
+                .validAfter(leaf.notBefore())
+                .validBefore(leaf.notAfter())
+                .raftIndex(new RaftIndex(index, index));
+        String certified = leaf.names().uris().getFirst();
+        IssuedCertBuilder named = switch (id) {
+            case SpiffeId.Service service -> issued.service(service.service()).serviceUri(certified);
+            case SpiffeId.Agent agent -> issued.agent(agent.node()).agentUri(certified);
+            case SpiffeId.MeshGateway _ -> issued.kind("mesh-gateway").kindUri(certified);
+            case SpiffeId.Server _ -> issued.serverUri(certified);
+            case SpiffeId.Signing _ -> throw new IllegalStateException("not a leaf: " + uri);
+        };
+        return named.build();
+    }
+
+    private static void requireSame(String what, String requested, String local) {
+        if (!requested.equals(local)) {
+            throw new RpcException(
+                    "SPIFFE ID in CSR from a different " + what + ": " + requested + ", we are " + local);
+        }
+    }
+
+    private static void requireDefault(String what, String value) {
+        if (!value.equals(SpiffeId.DEFAULT)) {
+            throw new RpcException("SPIFFE ID in CSR has the " + what + " " + GoQuote.quote(value)
+                    + "; only \"default\" is supported");
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package dev.praetor.server.ca;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.consensus.Leadership;
+import dev.praetor.consensus.NotLeaderException;
+import dev.praetor.model.connect.CAConfiguration;
+import dev.praetor.model.connect.CaErrors;
+import dev.praetor.model.connect.IndexedCARoots;
+import dev.praetor.model.connect.IssuedCert;
+import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.model.request.QueryOptionsCodec;
+import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.ConnectCaMethods;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.server.settings.ConnectSettings;
+import dev.praetor.state.connect.CaTables;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A server's mesh CA. It initializes on first use, so a cluster without a mesh writes nothing and loads no
+ * cryptography. Methods fail with {@link RpcException}; those for the leader throw {@link NotLeaderException} on other
+ * servers. Thread-safe.
+ */
+public final class MeshCa implements LeaderTask {
+
+    private final CaTools tools;
+    private volatile @Nullable Router router;
+
+    /** Guarded by this. */
+    private @Nullable CaManager manager;
+
+    public MeshCa(CaTools tools) {
+        this.tools = tools;
+    }
+
+    /** Sets the router that reaches the leader. Called once, before any request is served. */
+    public void attach(Router serverRouter) {
+        router = serverRouter;
+    }
+
+    /** Throws {@link RpcException} if {@code connect.enabled} is false. */
+    public void requireEnabled() {
+        if (!tools.settings().connect().enabled()) {
+            throw new RpcException(CaErrors.DISABLED);
+        }
+    }
+
+    /** Returns the trust domain, after initializing the CA if necessary. Works on any server. */
+    public Reply<String> trustDomain() {
+        String known = CaTables.trustDomain(tools.state());
+        return known == null ? roots().map(IndexedCARoots::trustDomain) : Reply.of(known);
+    }
+
+    /** Returns the leader's roots, after initializing the CA if necessary. Works on any server. */
+    public Reply<IndexedCARoots> roots() {
+        DCSpecificRequest request = new DCSpecificRequest(
+                tools.settings().datacenter(), null, QuerySourceCodec.ZERO, "", QueryOptionsCodec.ZERO);
+        return Objects.requireNonNull(router)
+                .call(ConnectCaMethods.ROOTS, request, Caller.SELF)
+                .map(RpcResponse::value);
+    }
+
+    /** Initializes the CA on the leader. */
+    public Reply<Boolean> initialize() {
+        return signing().ready().map(_ -> true);
+    }
+
+    /** Signs a leaf certificate on the leader, if the permissions cover its SPIFFE ID. */
+    public Reply<IssuedCert> sign(String csrPem, Permissions permissions) {
+        return signing()
+                .leaf(csrPem, csr -> csr.authorize(permissions, tools.settings().datacenter()));
+    }
+
+    /**
+     * Signs a client agent's certificate on the leader. The caller must have authorized the request.
+     *
+     * @param node the node name that the SPIFFE ID must have; null for any
+     */
+    public Reply<IssuedCert> signForAgent(String csrPem, @Nullable String node) {
+        return signing().leaf(csrPem, csr -> csr.requireAgent(node));
+    }
+
+    /** Signs a secondary datacenter's intermediate certificate on the primary's leader. */
+    public Reply<String> signIntermediate(String csrPem) {
+        return signing().intermediate(csrPem);
+    }
+
+    /** Replaces the configuration on the leader, and rotates the root if necessary. */
+    public Reply<Boolean> configure(CAConfiguration config) {
+        return manager().configure(config).map(_ -> true);
+    }
+
+    /** Returns the expiry times, or null unless this server is the leader of an initialized CA. */
+    public synchronized @Nullable CaExpiry expiry() {
+        Authority authority = manager == null ? null : manager.current();
+        return authority == null
+                ? null
+                : new CaExpiry(
+                        authority.root().notAfter(),
+                        authority.signer().certificate().notAfter());
+    }
+
+    private CaSigning signing() {
+        return new CaSigning(tools, manager());
+    }
+
+    /** A request can arrive before the leader tasks have started. */
+    private CaManager manager() {
+        requireEnabled();
+        Leadership leadership = tools.consensus().leadership();
+        if (!leadership.leading()) {
+            throw new NotLeaderException("node is not the leader");
+        }
+        return managerFor(leadership.term());
+    }
+
+    private synchronized CaManager managerFor(long term) {
+        if (manager == null || manager.term() < term) {
+            stop();
+            manager = new CaManager(tools, term);
+        }
+        return manager;
+    }
+
+    @Override
+    public void start(long term) {
+        ConnectSettings settings = tools.settings().connect();
+        if (settings.enabled() && (settings.eager() || CaTables.config(tools.state()) != null)) {
+            // The manager logs a failure and retries.
+            managerFor(term).ready().whenDone(_ -> {});
+        }
+    }
+
+    @Override
+    public synchronized void stop() {
+        if (manager != null) {
+            manager.close();
+            manager = null;
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package dev.praetor.server.ca;
+
+import dev.praetor.base.pki.Certificate;
+import dev.praetor.model.connect.CAConfiguration;
+import dev.praetor.model.connect.CARoot;
+import dev.praetor.model.connect.CARootBuilder;
+import dev.praetor.model.wire.GoTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Computes the stored roots after a rotation or renewal (semantics.md 12.5). Pure. */
+final class RootSets {
+
+    private RootSets() {}
+
+    /** Describes a new active root. */
+    static CARoot describe(String rootPem, CAConfiguration config) {
+        Certificate root = Certificate.parse(rootPem);
+        return new CARootBuilder()
+                .id(root.fingerprint())
+                .name((config.provider().equals(CAConfiguration.VAULT) ? "Vault" : "Consul") + " CA Primary Cert")
+                .serialNumber(root.serial().longValue())
+                .signingKeyId(root.keyId())
+                .externalTrustDomain(config.clusterId())
+                .notBefore(root.notBefore())
+                .notAfter(root.notAfter())
+                .rootCert(rootPem)
+                .active(true)
+                .privateKeyType(root.key().spec().type())
+                .privateKeyBits(root.key().spec().bits())
+                .build();
+    }
+
+    /** Returns the root with a certificate that its predecessor has signed. */
+    static CARoot crossSigned(CARoot root, Certificate crossSigned) {
+        return CARootBuilder.from(root)
+                .intermediateCerts(List.of(crossSigned.pem()))
+                .build();
+    }
+
+    /**
+     * Returns the root with {@code signing} as the certificate that signs leaves, and without expired intermediates.
+     * Earlier signing certificates stay, because leaves that they signed may still be in use.
+     */
+    static CARoot signedBy(CARoot root, Certificate signing, Instant now) {
+        String fingerprint = signing.fingerprint();
+        List<String> intermediates = new ArrayList<>();
+        for (String pem : root.intermediates()) {
+            Certificate intermediate = Certificate.parse(pem);
+            if (intermediate.notAfter().isAfter(now)
+                    && !intermediate.fingerprint().equals(fingerprint)) {
+                intermediates.add(pem);
+            }
+        }
+        if (!fingerprint.equals(root.id())) {
+            intermediates.add(signing.pem());
+        }
+        return CARootBuilder.from(root)
+                .intermediateCerts(intermediates.isEmpty() ? null : List.copyOf(intermediates))
+                .signingKeyId(signing.keyId())
+                .build();
+    }
+
+    /** Returns the stored roots with a new active one, sorted by ID. Drops those that no valid leaf can need. */
+    static List<CARoot> withActive(List<CARoot> stored, CARoot active, Duration leafTtl, Instant now) {
+        Instant cutoff = now.minus(leafTtl.multipliedBy(2));
+        List<CARoot> roots = new ArrayList<>(List.of(active));
+        for (CARoot root : stored) {
+            if (root.id().equals(active.id())) {
+                continue;
+            }
+            if (root.active() || root.rotatedOutAt().equals(GoTime.ZERO)) {
+                roots.add(
+                        CARootBuilder.from(root).active(false).rotatedOutAt(now).build());
+            } else if (root.rotatedOutAt().isAfter(cutoff)) {
+                roots.add(root);
+            }
+        }
+        roots.sort(Comparator.comparing(CARoot::id));
+        return List.copyOf(roots);
+    }
+}

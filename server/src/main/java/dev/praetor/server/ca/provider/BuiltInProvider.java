@@ -1,0 +1,196 @@
+package dev.praetor.server.ca.provider;
+
+import dev.praetor.base.pki.Certificate;
+import dev.praetor.base.pki.Issuer;
+import dev.praetor.base.pki.KeySpec;
+import dev.praetor.base.pki.SigningKey;
+import dev.praetor.base.pki.SigningRequest;
+import dev.praetor.base.pki.SubjectNames;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.connect.CAConfiguration;
+import dev.praetor.model.connect.CAConsulProviderState;
+import dev.praetor.model.request.RaftIndexCodec;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.state.connect.CaTables;
+import dev.praetor.state.table.StateReader;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The provider that keeps its key in Raft. Its stored state is compatible with Consul's. Thread-safe. */
+public final class BuiltInProvider implements CaProvider {
+
+    private static final Duration CROSS_SIGNED_LIFETIME = Duration.ofDays(7);
+
+    private final ProviderContext context;
+    private final Supplier<? extends StateReader> state;
+    private final CommonSettings settings;
+    private final String givenKey;
+    private final String givenRoot;
+    private final boolean crossSigning;
+
+    /**
+     * Creates the provider.
+     *
+     * @throws RpcException if the settings are invalid
+     */
+    public BuiltInProvider(ConfigValues values, ProviderContext context, Supplier<? extends StateReader> state) {
+        this.context = context;
+        this.state = state;
+        this.givenKey = values.text("PrivateKey", "");
+        this.givenRoot = values.text("RootCert", "");
+        this.crossSigning = !values.flag("DisableCrossSigning");
+        if (givenKey.isEmpty() && !givenRoot.isEmpty()) {
+            throw new RpcException("must provide a private key when providing a root cert");
+        }
+        this.settings = CommonSettings.read(values);
+    }
+
+    @Override
+    public CommonSettings settings() {
+        return settings;
+    }
+
+    @Override
+    public Reply<Signer> openRoot() {
+        return Work.on(context.executor(), () -> {
+            CAConsulProviderState stored = stored();
+            if (stored != null && !stored.rootCert().isEmpty()) {
+                return new KeySigner(SigningKey.parse(stored.privateKey()), stored.rootCert(), "");
+            }
+            SigningKey key = givenKey.isEmpty() ? SigningKey.generate(settings.key()) : SigningKey.parse(givenKey);
+            return new KeySigner(key, givenRoot.isEmpty() ? newRoot(key) : validatedRoot(), "");
+        });
+    }
+
+    private String newRoot(SigningKey key) {
+        String name = context.newCommonName(CAConfiguration.CONSUL, true);
+        return Issuer.root(key, name, context.authorityUri(), context.newTerms(settings.rootTtl()))
+                .pem();
+    }
+
+    private String validatedRoot() {
+        Certificate root = Certificate.parse(givenRoot);
+        if (!root.isAuthority()) {
+            throw new RpcException("RootCert is not a CA certificate");
+        }
+        if (root.notAfter().isBefore(context.now())) {
+            throw new RpcException("RootCert expired at " + root.notAfter());
+        }
+        // Only certificates are published, even if the text also contains the key.
+        return Certificate.parseAll(givenRoot).stream().map(Certificate::pem).collect(Collectors.joining());
+    }
+
+    @Override
+    public Reply<Optional<Signer>> openIntermediate(String rootPem) {
+        return Work.on(context.executor(), () -> {
+            CAConsulProviderState stored = stored();
+            if (stored == null || stored.intermediateCert().isEmpty()) {
+                return Optional.empty();
+            }
+            SigningKey key = SigningKey.parse(stored.privateKey());
+            // Consul stores a new key before it has the certificate.
+            return Certificate.parse(stored.intermediateCert()).key().equals(key.publicKey())
+                    ? Optional.of(new KeySigner(key, rootPem, stored.intermediateCert()))
+                    : Optional.empty();
+        });
+    }
+
+    @Override
+    public Reply<Signer> newIntermediate(String rootPem, Function<String, Reply<Certificate>> primary) {
+        return Work.on(context.executor(), () -> SigningKey.generate(settings.key()))
+                .then(key -> primary.apply(SigningRequest.forAuthority(key, context.authorityUri()))
+                        .then(signed ->
+                                Work.<Signer>on(context.executor(), () -> new KeySigner(key, rootPem, signed.pem()))));
+    }
+
+    /** Settings that select the same key have the same ID, so that changing a TTL does not rotate the root. */
+    private String stateId() {
+        KeySpec key = settings.key();
+        return hash(givenKey + "," + givenRoot + "," + key.type() + "," + key.bits() + "," + context.primary());
+    }
+
+    /** Also tries the IDs of early Consul releases. */
+    private @Nullable CAConsulProviderState stored() {
+        StateReader current = state.get();
+        String given = givenKey + "," + givenRoot;
+        return Stream.of(stateId(), hash(given + "," + context.primary()), given)
+                .map(id -> CaTables.providerState(current, id))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static String hash(String text) {
+        try {
+            return HexFormat.ofDelimiter(":")
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    private final class KeySigner implements Signer {
+
+        private final CAConsulProviderState stored;
+        private final Certificate certificate;
+        private final Issuer issuer;
+
+        KeySigner(SigningKey key, String rootPem, String intermediatePem) {
+            stored = new CAConsulProviderState(stateId(), key.pem(), rootPem, intermediatePem, RaftIndexCodec.ZERO);
+            certificate = Certificate.parse(intermediatePem.isEmpty() ? rootPem : intermediatePem);
+            issuer = Issuer.of(certificate, key);
+        }
+
+        @Override
+        public String rootPem() {
+            return stored.rootCert();
+        }
+
+        @Override
+        public Certificate certificate() {
+            return certificate;
+        }
+
+        @Override
+        public CAConsulProviderState state() {
+            return stored;
+        }
+
+        @Override
+        public Reply<Certificate> signLeaf(SigningRequest request, SubjectNames names) {
+            return Work.on(
+                    context.executor(), () -> issuer.leaf(request.key(), names, context.newTerms(settings.leafTtl())));
+        }
+
+        @Override
+        public Reply<Certificate> signIntermediate(SigningRequest request) {
+            return Work.on(
+                    context.executor(),
+                    () -> issuer.intermediate(
+                            request,
+                            context.newCommonName(CAConfiguration.CONSUL, false),
+                            context.authorityUri(),
+                            context.newTerms(settings.intermediateTtl())));
+        }
+
+        @Override
+        public Reply<Certificate> crossSign(Certificate root) {
+            return Work.on(context.executor(), () -> issuer.crossSign(root, context.newTerms(CROSS_SIGNED_LIFETIME)));
+        }
+
+        @Override
+        public boolean canCrossSign() {
+            return crossSigning;
+        }
+    }
+}

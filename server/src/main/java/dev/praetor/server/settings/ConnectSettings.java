@@ -1,0 +1,23 @@
+package dev.praetor.server.settings;
+
+import java.util.Map;
+
+/**
+ * A server's {@code connect} settings. The CA settings apply only until the cluster has stored a configuration.
+ *
+ * @param provider the CA provider; empty for the default
+ * @param config the provider's settings, with the keys of the HTTP API
+ * @param domain the DNS domain in the names of server certificates, without a trailing dot
+ * @param eager whether to initialize the CA at the first election instead of on first use
+ */
+public record ConnectSettings(
+        boolean enabled, String provider, Map<String, Object> config, String domain, boolean eager) {
+
+    public static final ConnectSettings DEFAULT = new ConnectSettings(true, "", Map.of(), "consul", false);
+
+    /** Omits the provider's settings. */
+    @Override
+    public String toString() {
+        return "ConnectSettings[enabled=" + enabled + ", provider=" + provider + "]";
+    }
+}

@@ -1,0 +1,196 @@
+package dev.praetor.server.ca;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.base.pki.KeySpec;
+import dev.praetor.base.pki.SigningKey;
+import dev.praetor.base.pki.SigningRequest;
+import dev.praetor.base.pki.SubjectNames;
+import dev.praetor.model.connect.CARoot;
+import dev.praetor.model.connect.CASignRequest;
+import dev.praetor.model.connect.CaErrors;
+import dev.praetor.model.connect.IndexedCARoots;
+import dev.praetor.model.connect.IssuedCert;
+import dev.praetor.model.connect.SpiffeId;
+import dev.praetor.protocol.ConnectCaMethods;
+import dev.praetor.server.TestServer;
+import dev.praetor.state.feature.UsedFeatures;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class MeshCaTest {
+
+    private final TestServer server = new TestServer();
+    private final CaClient ca = new CaClient(server);
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    @Test
+    void initializesOnFirstUse() {
+        server.pass(Duration.ofMinutes(1));
+        assertThat(UsedFeatures.names(server.node.consensus().snapshot())).isEmpty();
+
+        assertThat(ca.roots().trustDomain()).matches("[0-9a-f-]{36}\\.consul");
+        assertThat(UsedFeatures.names(server.node.consensus().snapshot())).containsExactly("mesh");
+    }
+
+    @Test
+    void signsLeavesWithIncreasingIndexes() throws GeneralSecurityException {
+        IssuedCert first = ca.sign(ca.webRequest("web.example.com"));
+        IssuedCert second = ca.sign(ca.webRequest());
+
+        assertThat(CaClient.trusts(ca.activeRoot(), first)).isTrue();
+        assertThat(CaClient.certificates(first.certPem()).getFirst().getSubjectAlternativeNames())
+                .containsExactly(List.of(2, "web.example.com"), List.of(6, first.serviceUri()));
+        assertThat(Duration.between(first.validAfter(), first.validBefore())).hasHours(72);
+        assertThat(second.raftIndex().modifyIndex())
+                .isGreaterThan(first.raftIndex().modifyIndex());
+        assertThat(second.serialNumber()).isNotEqualTo(first.serialNumber());
+    }
+
+    @Test
+    void replacesTheTrustDomainOfAnAgent() {
+        IssuedCert leaf = ca.sign(CaClient.request(new SpiffeId.Agent(SpiffeId.Agent.UNKNOWN_HOST, "dc1", "n 1")));
+        assertThat(leaf.agentUri()).isEqualTo("spiffe://" + ca.roots().trustDomain() + "/agent/client/dc/dc1/id/n%201");
+        assertThat(leaf.agent()).isEqualTo("n 1");
+    }
+
+    @Test
+    void rejectsForeignIdentities() {
+        String domain = ca.roots().trustDomain();
+        assertThat(rejection(CaClient.request(new SpiffeId.Service("other.consul", "dc1", "web"))))
+                .isEqualTo("SPIFFE ID in CSR from a different trust domain: other.consul, we are " + domain);
+        assertThat(rejection(CaClient.request(new SpiffeId.MeshGateway(domain, "dc9"))))
+                .isEqualTo("SPIFFE ID in CSR from a different datacenter: dc9, we are dc1");
+        assertThat(rejection(CaClient.request(new SpiffeId.Signing(domain)))).contains("must be a service");
+        assertThat(rejection(CaClient.request(new SpiffeId.Service(domain, "default", "other", "dc1", "web"))))
+                .contains("namespace \"other\"");
+        String web = new SpiffeId.Service(domain, "dc1", "web").uri();
+        String twoUris = SigningRequest.forLeaf(
+                SigningKey.generate(KeySpec.DEFAULT), new SubjectNames(List.of(web, web + "2"), List.of(), List.of()));
+        assertThat(rejection(new CASignRequest("dc1", twoUris, TestServer.NO_TOKEN)))
+                .isEqualTo("CSR SAN contains an invalid number of URIs: 2");
+    }
+
+    @Test
+    void rejectsServerNames() {
+        for (String name : List.of("server.dc1.consul", "Server.DC2.consul.", "*.dc1.consul", "s1.server.dc1.consul")) {
+            assertThat(rejection(ca.webRequest(name))).contains("does not allow the server name");
+        }
+        assertThat(ca.sign(ca.webRequest("localhost", "*.ingress.consul.", "*.ingress.dc1.consul."))
+                        .service())
+                .isEqualTo("web");
+    }
+
+    @Test
+    void rejectsEveryDamagedRequestWithAnRpcError() {
+        List<String> lines = ca.webRequest().csr().lines().toList();
+        byte[] der = Base64.getDecoder().decode(String.join("", lines.subList(1, lines.size() - 1)));
+        // The last bytes hold the signature's encoding, in which a few bits are insignificant.
+        for (int at = 0; at < der.length - 80; at++) {
+            // Every nonzero byte encodes the same boolean.
+            if (der[at] == -1) {
+                continue;
+            }
+            byte[] damaged = der.clone();
+            damaged[at] ^= 0x11;
+            String pem = lines.getFirst() + "\n" + Base64.getEncoder().encodeToString(damaged) + "\n" + lines.getLast();
+            server.pass(Duration.ofMillis(20));
+            assertThat(rejection(new CASignRequest("dc1", pem, TestServer.NO_TOKEN)))
+                    .as("byte %d", at)
+                    .isNotEmpty();
+        }
+    }
+
+    @Test
+    void delaysRequestsForHalfASecondAndThenRejectsThem() {
+        ca.configure(Map.of("CSRMaxPerSecond", 2L));
+        CASignRequest request = ca.webRequest();
+        assertThat(server.start(ConnectCaMethods.SIGN, request).isDone()).isTrue();
+        TestServer.Call<IssuedCert> delayed = server.start(ConnectCaMethods.SIGN, request);
+        assertThat(rejection(request)).isEqualTo(CaErrors.RATE_LIMITED);
+        assertThat(delayed.isDone()).isFalse();
+        server.pass(Duration.ofMillis(500));
+        assertThat(delayed.value().service()).isEqualTo("web");
+    }
+
+    @Test
+    void keepsTheRootWhenOnlyLifetimesChange() {
+        IndexedCARoots before = ca.roots();
+        ca.configure(Map.of("LeafCertTTL", "2h"));
+        IssuedCert leaf = ca.sign(ca.webRequest());
+        assertThat(ca.roots().roots()).isEqualTo(before.roots());
+        assertThat(ca.roots().meta().index()).isEqualTo(before.meta().index());
+        assertThat(Duration.between(leaf.validAfter(), leaf.validBefore())).hasHours(2);
+    }
+
+    /** The JDK cannot verify P-224, and RSA-4096 differs from RSA-2048 only in being slow. */
+    @Test
+    void crossSignsBetweenEveryPairOfKeyTypes() throws GeneralSecurityException {
+        List<KeySpec> keys =
+                List.of(KeySpec.DEFAULT, new KeySpec("ec", 384), new KeySpec("ec", 521), new KeySpec("rsa", 2048));
+        // Each ordered pair of different positions is adjacent once.
+        for (int position : new int[] {1, 0, 2, 0, 3, 1, 2, 1, 3, 2, 3, 0}) {
+            CARoot old = ca.activeRoot();
+            KeySpec key = keys.get(position);
+            ca.configure(Map.of("PrivateKeyType", key.type(), "PrivateKeyBits", (long) key.bits()));
+            IssuedCert leaf = ca.sign(ca.webRequest());
+
+            assertThat(ca.activeRoot().privateKeyBits()).isEqualTo(key.bits());
+            assertThat(ca.roots().all()).extracting(CARoot::id).contains(old.id());
+            assertThat(CaClient.trusts(old, leaf)).as("old root for %s", key).isTrue();
+            assertThat(CaClient.trusts(ca.activeRoot(), leaf))
+                    .as("new root for %s", key)
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void rotatesWithoutCrossSigningOnlyIfForced() throws GeneralSecurityException {
+        ca.configure(Map.of("DisableCrossSigning", true));
+        CARoot old = ca.activeRoot();
+        Map<String, Object> next = Map.of("PrivateKeyBits", 384L);
+        assertThat(server.rejection(ConnectCaMethods.CONFIGURATION_SET, CaClient.configuration("consul", next, false)))
+                .contains("does not support cross-signing");
+        assertThat(CaClient.trusts(old, ca.sign(ca.webRequest()))).isTrue();
+
+        server.call(ConnectCaMethods.CONFIGURATION_SET, CaClient.configuration("consul", next, true));
+        assertThat(CaClient.trusts(old, ca.sign(ca.webRequest()))).isFalse();
+    }
+
+    @Test
+    void rejectsARootThatDoesNotMatchItsKey() {
+        CARoot root = ca.activeRoot();
+        Map<String, Object> settings = Map.of(
+                "RootCert",
+                root.rootCert(),
+                "PrivateKey",
+                SigningKey.generate(KeySpec.DEFAULT).pem());
+        assertThat(server.rejection(
+                        ConnectCaMethods.CONFIGURATION_SET, CaClient.configuration("consul", settings, false)))
+                .contains("the private key does not match")
+                .doesNotContain("PRIVATE KEY");
+        assertThat(ca.activeRoot()).isEqualTo(root);
+    }
+
+    @Test
+    void prunesAnOldRootAfterTwoLeafLifetimes() {
+        ca.configure(Map.of("LeafCertTTL", "1h", "PrivateKeyBits", 224L));
+        server.pass(Duration.ofHours(1));
+        assertThat(ca.roots().all()).hasSize(2);
+        server.pass(Duration.ofHours(1));
+        assertThat(ca.roots().all()).extracting(CARoot::privateKeyBits).containsExactly(224L);
+    }
+
+    private String rejection(CASignRequest request) {
+        return server.rejection(ConnectCaMethods.SIGN, request);
+    }
+}
