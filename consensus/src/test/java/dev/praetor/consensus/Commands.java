@@ -28,6 +28,7 @@ import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.config.ConfigEntryRequest;
+import dev.praetor.model.config.batch.ConfigBatchRequest;
 import dev.praetor.model.config.entry.ServiceConfigEntryBuilder;
 import dev.praetor.model.connect.CAConfigurationCodec;
 import dev.praetor.model.connect.CALeafRequest;
@@ -54,6 +55,7 @@ import dev.praetor.model.session.SessionBuilder;
 import dev.praetor.model.session.SessionRequest;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.config.ConfigEntryStateModule;
 import dev.praetor.state.connect.CaStateModule;
 import dev.praetor.state.mesh.VirtualIpStateModule;
 import dev.praetor.state.modules.MessageType;
@@ -145,6 +147,10 @@ public final class Commands {
                                 "upsert",
                                 new FederationState("dc2", null, Instant.EPOCH, 7, new RaftIndex(0, 0)),
                                 write)),
+                new Command(
+                        ConfigEntryStateModule.CONFIG_BATCH,
+                        ConfigBatchRequest.command(List.of(ConfigBatchRequest.upsert(
+                                new ServiceConfigEntryBuilder().name("web").build())))),
                 new Command(
                         MessageType.CONFIG_ENTRY,
                         new ConfigEntryRequest(

@@ -27,6 +27,10 @@ import dev.praetor.model.config.EntryResponseCodecs;
 import dev.praetor.model.config.IndexedConfigEntries;
 import dev.praetor.model.config.IndexedConfigEntriesCodec;
 import dev.praetor.model.config.IndexedGenericConfigEntries;
+import dev.praetor.model.config.batch.ConfigBatchRequest;
+import dev.praetor.model.config.batch.ConfigBatchRequestCodec;
+import dev.praetor.model.config.batch.ConfigBatchResponse;
+import dev.praetor.model.config.batch.ConfigBatchResponseCodec;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.NestedCodec;
@@ -46,6 +50,23 @@ public final class ConfigMethods {
                     .onlyInPrimary(ConfigMethods::isReplicated, ConfigMethods::withDatacenter),
             ConfigEntryRequestCodec.INSTANCE,
             Codecs.BOOL);
+
+    /** Writes several entries atomically, or reports what the write would do. */
+    public static final Method<ConfigBatchRequest, ConfigBatchResponse> APPLY_BATCH = new Method<>(
+            "ConfigEntry.ApplyBatch",
+            Feature.MESH,
+            PermissionRules.of(
+                    check(SERVICE, READ), check(SERVICE, WRITE), check(INTENTION, WRITE), check(MESH, WRITE)),
+            RateClass.WRITE,
+            MethodMetrics.NONE.withTimer("config_entry.apply_batch"),
+            Routing.<ConfigBatchRequest>write()
+                    .onlyInPrimary(
+                            (batch, acls, tokens) ->
+                                    batch.writesOrEmpty().stream().allMatch(write -> isReplicated(write, acls, tokens)),
+                            (batch, datacenter) -> new ConfigBatchRequest(
+                                    datacenter, batch.writes(), batch.dryRun(), batch.writeRequest())),
+            ConfigBatchRequestCodec.INSTANCE,
+            ConfigBatchResponseCodec.INSTANCE);
 
     /** Deletes an entry. */
     public static final Method<ConfigEntryRequest, ConfigEntryDeleteResponse> DELETE = new Method<>(

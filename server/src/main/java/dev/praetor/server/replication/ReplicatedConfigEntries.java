@@ -5,6 +5,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.ConfigEntryListAllRequest;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryKind;
+import dev.praetor.model.config.batch.ConfigBatchRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.ConfigMethods;
@@ -12,10 +13,13 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.config.ConfigEntryStateModule;
 import dev.praetor.state.config.ConfigTables;
+import dev.praetor.state.config.TrialState;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.Names;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -116,10 +120,39 @@ record ReplicatedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
 
     @Override
     public List<Command> writes(List<ConfigEntry> entries) {
-        return entries.stream()
-                .sorted(ORDER)
-                .map(entry -> command(ConfigEntryRequest.UPSERT, entry))
-                .toList();
+        List<ConfigEntry> single = new ArrayList<>(entries);
+        single.sort(ORDER);
+        List<ConfigEntry> together = validOnlyTogether(single);
+        single.removeAll(together);
+        List<Command> commands = new ArrayList<>();
+        single.forEach(entry -> commands.add(command(ConfigEntryRequest.UPSERT, entry)));
+        if (!together.isEmpty()) {
+            commands.add(new Command(ConfigEntryStateModule.CONFIG_BATCH, batch(together)));
+        }
+        return commands;
+    }
+
+    /**
+     * Returns the entries that no order of single writes can apply, as after an atomic write in the primary datacenter.
+     * A batch is a gated command, so it is used for nothing else. A large round tries single writes first, and the next
+     * round finds those that failed.
+     */
+    private List<ConfigEntry> validOnlyTogether(List<ConfigEntry> entries) {
+        if (entries.size() < 2 || entries.size() > 2 * ConfigBatchRequest.MAX_ENTRIES) {
+            return List.of();
+        }
+        TrialState trial = new TrialState(state.get());
+        List<ConfigEntry> remaining = entries;
+        for (int before = 0; before != remaining.size(); ) {
+            before = remaining.size();
+            remaining = remaining.stream().filter(entry -> !trial.write(entry)).toList();
+        }
+        return batch(remaining).exceededLimit() == null && trial.writeAll(remaining) == null ? remaining : List.of();
+    }
+
+    private static ConfigBatchRequest batch(List<ConfigEntry> entries) {
+        return ConfigBatchRequest.command(
+                entries.stream().map(ConfigBatchRequest::upsert).toList());
     }
 
     /** Each command holds a single, usually small, entry. */

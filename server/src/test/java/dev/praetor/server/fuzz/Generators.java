@@ -50,6 +50,7 @@ import dev.praetor.model.central.PeeredServiceName;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.EntryReader;
+import dev.praetor.model.config.batch.ConfigBatchRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.connect.CAConsulProviderState;
@@ -250,6 +251,11 @@ final class Generators {
             case "CONNECT_CA_LEAF" -> new Input(CALeafRequest.INCREMENT_INDEX, null);
             case "FEDERATION_STATE" -> both(FederationMethods.APPLY, federationState());
             case "CONFIG_ENTRY" -> config();
+            case "CONFIG_BATCH" ->
+                both(
+                        ConfigMethods.APPLY_BATCH,
+                        ConfigBatchRequest.command(List.of(
+                                ConfigBatchRequest.upsert(configEntry()), ConfigBatchRequest.upsert(configEntry()))));
             case "SYSTEM_METADATA" ->
                 input(
                         new SystemMetadataRequest(

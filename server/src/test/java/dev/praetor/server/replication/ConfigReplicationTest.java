@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.ConfigEntryRequest;
+import dev.praetor.model.config.EntryReader;
+import dev.praetor.model.config.batch.ConfigBatchRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ExportedServicesConfigEntry;
 import dev.praetor.model.config.entry.ExportedServicesConfigEntryBuilder;
@@ -19,9 +21,11 @@ import dev.praetor.server.auth.remote.AclTtls;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.state.config.ListConfigEntries;
+import dev.praetor.state.feature.UsedFeatures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -96,6 +100,27 @@ class ConfigReplicationTest {
                 new ConfigEntryRequest("", ConfigEntryRequest.DELETE, service("web", ""), TestServer.NO_TOKEN));
         secondary.pass(Duration.ofSeconds(2));
         assertThat(entries(secondary)).containsExactly("api http");
+    }
+
+    @Test
+    void replicatesEntriesThatAreValidOnlyTogether() {
+        write(
+                primary,
+                EntryReader.read(
+                        Map.of("Kind", "service-resolver", "Name", "web", "Redirect", Map.of("Service", "api"))));
+        write(primary, service("web", "tcp"));
+        replicator.start(secondary.node.consensus().leadership().term());
+        secondary.pass(Duration.ofSeconds(1));
+        assertThat(UsedFeatures.names(secondary.node.consensus().snapshot())).isEmpty();
+
+        primary.call(
+                ConfigMethods.APPLY_BATCH,
+                ConfigBatchRequest.command(List.of(
+                        ConfigBatchRequest.upsert(service("web", "http")),
+                        ConfigBatchRequest.upsert(service("api", "http")))));
+        secondary.pass(Duration.ofSeconds(2));
+
+        assertThat(entries(secondary)).containsExactly("api http", "web http", "service-resolver");
     }
 
     /** Applying the entries one at a time would take ten seconds. */

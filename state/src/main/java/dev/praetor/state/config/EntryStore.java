@@ -34,8 +34,18 @@ public final class EntryStore {
         put(entry, present(entry));
     }
 
+    /** Like {@link #set}, for a caller that validates the entry afterwards. */
+    void setUnchecked(ConfigEntry entry) {
+        ConfigEntry present = present(entry);
+        store(entry instanceof ControlledEntry controlled ? controlled.withStatusOf(present) : entry, present);
+    }
+
     private void put(ConfigEntry entry, @Nullable ConfigEntry present) {
         EntryChecks.requireFit(transaction, entry, present);
+        store(entry, present);
+    }
+
+    private void store(ConfigEntry entry, @Nullable ConfigEntry present) {
         long created =
                 present == null ? transaction.index() : present.raftIndex().createIndex();
         transaction.put(ConfigTables.ENTRIES, entry.stored(entry.hash(), new RaftIndex(created, transaction.index())));

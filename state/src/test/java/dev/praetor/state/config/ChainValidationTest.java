@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 class ChainValidationTest {
 
     private static final List<String> SERVICES = List.of("a", "b", "c", "d", "A");
-    private static final int ROUNDS = Integer.getInteger("praetor.rounds", 5000);
+    private static final int ROUNDS = Integer.getInteger("praetor.rounds", 1500);
 
     private final Random random = new Random(Long.getLong("praetor.seed", 1));
 

@@ -25,6 +25,11 @@ public final class ConfigWriteCommand implements Command {
                     + " the entry must not exist yet.");
     private final Setting<Long> modifyIndex =
             own.unsigned("modify-index", "Expected ModifyIndex of the entry, for -cas.");
+    private final Setting<Boolean> atomic = own.bool(
+            "atomic", "Writes the entries of several files in one transaction, and validates only the result.");
+    private final Setting<Boolean> dryRun = own.bool(
+            "dry-run",
+            "Validates the entries of one or more files and shows which proxies would change, without writing.");
     private final ScopedRequests requests = new ScopedRequests(own, 2);
 
     @Override
@@ -32,6 +37,11 @@ public final class ConfigWriteCommand implements Command {
         List<String> rest = requests.parse(arguments, terminal);
         if (rest == null) {
             return 1;
+        }
+        if ((atomic.get() || dryRun.get()) && !rest.isEmpty()) {
+            return cas.get()
+                    ? fail(terminal, "-cas cannot be combined with -atomic or -dry-run")
+                    : new BatchWrite(rest, dryRun.get(), terminal).run(requests);
         }
         if (rest.size() != 1) {
             return fail(terminal, "Must provide exactly one positional argument to specify the config entry to write");
@@ -75,13 +85,19 @@ public final class ConfigWriteCommand implements Command {
     @Override
     public String help() {
         return requests.help("""
-            Usage: praetor config write [options] FILE
+            Usage: praetor config write [options] FILE...
 
               Creates or replaces a config entry from an HCL or JSON file. Use - to read
               from standard input. An existing entry with the same kind and name is
               replaced, not merged.
 
-                  $ praetor config write web.hcl\
+                  $ praetor config write web.hcl
+
+              Several files need -atomic or -dry-run. Use them for entries that are valid
+              only together, such as the protocols of services that a resolver links.
+
+                  $ praetor config write -dry-run web.hcl api.hcl
+                  $ praetor config write -atomic web.hcl api.hcl\
             """);
     }
 }

@@ -67,7 +67,7 @@ final class CheckedWrites {
     }
 
     /** A write that changes nothing is skipped, so that it wakes no blocking query. */
-    private static boolean isSame(ConfigEntry entry, ConfigEntry stored) {
+    static boolean isSame(ConfigEntry entry, ConfigEntry stored) {
         ConfigEntry same = entry instanceof ControlledEntry controlled ? controlled.withStatusOf(stored) : entry;
         return same.stored(stored.hash(), stored.raftIndex()).equals(stored);
     }

@@ -2,6 +2,7 @@ package dev.praetor.server.endpoint.config;
 
 import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
@@ -16,6 +17,14 @@ public final class ConfigModule implements ServerModule {
         Watches watches = context.watches();
         Proposals proposals = context.proposals();
         registry.method(ConfigMethods.APPLY, () -> requirePrimary(context), new ConfigEntryApply(proposals));
+        AclSettings acl = context.settings().acl();
+        registry.method(
+                ConfigMethods.APPLY_BATCH,
+                () -> requirePrimary(context),
+                new ConfigEntryApplyBatch(
+                        proposals,
+                        context.tools().readExecutor(),
+                        new ImpactAnalyzer.Environment(context.datacenter(), !acl.enabled() || acl.allowByDefault())));
         registry.method(ConfigMethods.DELETE, () -> requirePrimary(context), new ConfigEntryDelete(proposals));
         registry.method(ConfigMethods.GET, new ConfigEntryGet(watches));
         registry.method(ConfigMethods.LIST, new ConfigEntryList(watches));

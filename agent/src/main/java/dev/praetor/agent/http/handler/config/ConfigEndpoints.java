@@ -5,7 +5,7 @@ import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.Routes;
 import java.util.List;
 
-/** {@code /v1/config}. */
+/** {@code /v1/config} and the other endpoints that read or write config entries. */
 public final class ConfigEndpoints {
 
     private ConfigEndpoints() {}
@@ -15,6 +15,7 @@ public final class ConfigEndpoints {
         Handler list = new EntryList(api);
         Handler delete = new EntryDelete(api);
         routes.route("/v1/config", List.of("PUT"), new EntryWrite(api));
+        routes.listing("/v1/praetor/config", List.of("PUT"), new EntryBatchWrite(api));
         routes.route("/v1/config/", List.of("GET", "DELETE"), request -> {
             if (request.method().equals("DELETE")) {
                 return delete.handle(request);

@@ -1,0 +1,18 @@
+package dev.praetor.model.config.batch;
+
+import dev.praetor.model.wire.GoStruct;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The effect of a write on the sidecar proxies that the caller may read.
+ *
+ * @param proxies those whose Envoy configuration would change
+ * @param checked the number of proxies that were compared
+ * @param skipped the number of proxies that were not compared, because of a limit
+ */
+@GoStruct("ProxyImpact")
+public record ProxyImpact(@Nullable List<ProxyChange> proxies, int checked, int skipped) {
+
+    public static final ProxyImpact NONE = new ProxyImpact(List.of(), 0, 0);
+}
