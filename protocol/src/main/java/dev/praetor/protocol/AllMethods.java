@@ -20,6 +20,7 @@ public final class AllMethods {
                     ConfigMethods.class,
                     ConnectCaMethods.class,
                     CoordinateMethods.class,
+                    DiscoveryChainMethods.class,
                     FeatureMethods.class,
                     FederationMethods.class,
                     HealthMethods.class,

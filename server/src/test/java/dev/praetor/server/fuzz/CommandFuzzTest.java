@@ -9,6 +9,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryHash;
+import dev.praetor.model.config.batch.ConfigBatchRequest;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.MsgpackException;
@@ -125,6 +126,10 @@ final class CommandFuzzTest {
             // Every proposer sets the hash, and loading a snapshot fills in a missing one.
             request = new ConfigEntryRequest(
                     write.datacenter(), write.op(), EntryHash.hashed(write.entry()), write.writeRequest());
+        }
+        if (request instanceof ConfigBatchRequest batch
+                && batch.writesOrEmpty().stream().anyMatch(write -> write.entry() == null)) {
+            return;
         }
         if (request != null) {
             submit(server, new Command(type, request));

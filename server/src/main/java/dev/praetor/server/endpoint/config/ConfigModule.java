@@ -1,6 +1,7 @@
 package dev.praetor.server.endpoint.config;
 
 import dev.praetor.protocol.ConfigMethods;
+import dev.praetor.protocol.DiscoveryChainMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.endpoint.Proposals;
@@ -30,6 +31,7 @@ public final class ConfigModule implements ServerModule {
         registry.method(ConfigMethods.LIST, new ConfigEntryList(watches));
         registry.method(ConfigMethods.LIST_ALL, new ConfigEntryListAll(watches));
         registry.method(ConfigMethods.RESOLVE_SERVICE_CONFIG, new ConfigEntryResolveServiceConfig(watches, proposals));
+        registry.method(DiscoveryChainMethods.GET, context.meshCa()::requireEnabled, new DiscoveryChainGet(context));
         if (context.isPrimaryDatacenter()) {
             registry.leaderTask(
                     "config_entry_bootstrap",

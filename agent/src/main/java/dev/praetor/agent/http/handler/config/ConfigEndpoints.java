@@ -16,6 +16,7 @@ public final class ConfigEndpoints {
         Handler delete = new EntryDelete(api);
         routes.route("/v1/config", List.of("PUT"), new EntryWrite(api));
         routes.listing("/v1/praetor/config", List.of("PUT"), new EntryBatchWrite(api));
+        routes.route("/v1/discovery-chain/", List.of("GET", "POST"), new DiscoveryChainRead(api));
         routes.route("/v1/config/", List.of("GET", "DELETE"), request -> {
             if (request.method().equals("DELETE")) {
                 return delete.handle(request);

@@ -1,0 +1,5 @@
+/** Compiles discovery chains from the state. */
+@NullMarked
+package dev.praetor.state.chain;
+
+import org.jspecify.annotations.NullMarked;
