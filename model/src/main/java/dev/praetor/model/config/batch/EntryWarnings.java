@@ -9,7 +9,6 @@ import dev.praetor.model.config.chain.ServiceRouteDestinationCodec;
 import dev.praetor.model.config.chain.ServiceRouteHTTPMatch;
 import dev.praetor.model.config.chain.ServiceRouterConfigEntry;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.model.config.entry.PassiveHealthCheck;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.config.entry.UpstreamConfiguration;
 import dev.praetor.model.config.intention.IntentionHTTPPermission;
@@ -65,12 +64,15 @@ public final class EntryWarnings {
         }
         return services.stream()
                 .filter(relevant)
-                .filter(service -> entries.resolver(service) instanceof ServiceResolverConfigEntry resolver
-                        && resolver.requestTimeout().isPositive())
+                .filter(service -> hasRequestTimeout(entries.resolver(service)))
                 .map(service -> "RequestTimeout of service-resolver " + GoQuote.quote(service)
                         + " does not apply to requests that pass through service-router " + GoQuote.quote(router.name())
                         + "; set Destination.RequestTimeout on its routes, including one that matches all requests")
                 .toList();
+    }
+
+    private static boolean hasRequestTimeout(@Nullable ServiceResolverConfigEntry resolver) {
+        return resolver != null && resolver.requestTimeout().isPositive();
     }
 
     private static boolean matchesAll(ServiceRoute route) {
@@ -91,8 +93,8 @@ public final class EntryWarnings {
         return Stream.concat(
                         Stream.ofNullable(upstreams.defaults()),
                         Stream.ofNullable(upstreams.overrides()).flatMap(List::stream))
-                .filter(upstream -> upstream.passiveHealthCheck() instanceof PassiveHealthCheck check
-                        && check.maxEjectionPercent() == null)
+                .filter(upstream -> upstream.passiveHealthCheck() != null
+                        && upstream.passiveHealthCheck().maxEjectionPercent() == null)
                 .map(upstream -> "PassiveHealthCheck of "
                         + (upstream.name().isEmpty()
                                 ? "the upstream defaults"
@@ -105,10 +107,10 @@ public final class EntryWarnings {
     private static List<String> unmatchedRequests(ServiceIntentionsConfigEntry intentions) {
         return Stream.ofNullable(intentions.sources())
                 .flatMap(List::stream)
-                .filter(source -> source.permissions() instanceof List<IntentionPermission> permissions
-                        && permissions.stream()
+                .filter(source -> source.permissions() != null
+                        && source.permissions().stream()
                                 .anyMatch(permission -> permission.action().equals("allow"))
-                        && permissions.stream().noneMatch(EntryWarnings::coversAll))
+                        && source.permissions().stream().noneMatch(EntryWarnings::coversAll))
                 .map(source -> "requests from " + GoQuote.quote(source.name())
                         + " that match none of its Permissions are allowed, because the default policy is allow;"
                         + " add a last permission that denies PathPrefix \"/\"")
