@@ -126,8 +126,8 @@ class HclTest {
                 "data_dir = /opt/consul%At 1:12: expected '/' for comment; strings need double quotes: \"/opt/consul\"",
                 "node_name = web-1 # x%At 1:13: Unknown token: 1:13 IDENT web-1; strings need double quotes: \"web-1\"",
                 "node_name = 'web'%At 1:13: illegal char; strings need double quotes: \"web\"",
-                "bind_addr = 10.0.0.5%At 1:17: expected: IDENT | STRING | ASSIGN | LBRACE got: FLOAT; text needs double"
-                        + " quotes: \"10.0.0.5\"",
+                "bind_addr = 10.0.0.5%At 1:17: expected: IDENT | STRING | ASSIGN | LBRACE got: FLOAT; strings need"
+                        + " double quotes: \"10.0.0.5\"",
                 "node_name =%At 1:12: no value for the key node_name",
                 "server = true }%At 1:15: expected: IDENT | STRING | ASSIGN | LBRACE got: RBRACE",
             })

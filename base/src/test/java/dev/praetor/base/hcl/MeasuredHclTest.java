@@ -73,7 +73,7 @@ class MeasuredHclTest {
     }
 
     @ParameterizedTest
-    @MethodSource("faults")
+    @MethodSource("errors")
     void rejectsWithPositionAndMessage(String row) {
         assertThatThrownBy(() -> Hcl.parse(bytes(row, 0)))
                 .isInstanceOf(HclException.class)

@@ -70,7 +70,7 @@ final class ExplainListingTest {
                 """);
             String outside = explain(client, "node=outside&id=it%27s");
             assertThat(outside)
-                    .contains("until somebody deregisters it", "\"DeregisterAfter\":\"1h30m0s\"", "\"By\":\"catalog\"");
+                    .contains("until a client deregisters it", "\"DeregisterAfter\":\"1h30m0s\"", "\"By\":\"catalog\"");
             follow(outside, server);
             awaitGone(server, "services", "db");
 

@@ -34,7 +34,7 @@ class FilterErrorTest {
     }
 
     @ParameterizedTest
-    @MethodSource("refused")
+    @MethodSource("rejected")
     void matchesConsulsMessages(String expression, String message) {
         assertThatThrownBy(() -> Filter.compile(expression, NodeServiceSelectors.ALL))
                 .isInstanceOf(FilterException.class)

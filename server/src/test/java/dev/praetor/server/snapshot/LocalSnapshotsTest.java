@@ -171,7 +171,7 @@ class LocalSnapshotsTest {
         byte[] archive = bytes(await(snapshots.save(SAVE)));
         put("kept", "2");
         snapshots = service(10, 0);
-        assertRejected(archive, "does not fit into the memory of this server (10 bytes)");
+        assertRejected(archive, "exceeds this server's memory limit (10 bytes)");
         snapshots = service(Long.MAX_VALUE, Long.MAX_VALUE);
         assertThatThrownBy(() -> restore(archive))
                 .message()

@@ -51,7 +51,7 @@ class TemplatesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("answers")
+    @MethodSource("responses")
     void matchesGoSockaddr(String line) {
         int tab = line.indexOf('\t');
         String given;
