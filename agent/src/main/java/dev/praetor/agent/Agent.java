@@ -147,6 +147,7 @@ public final class Agent implements AutoCloseable {
                         SyncSettings.DEFAULTS.interval(),
                         SyncSettings.DEFAULTS.retry(),
                         config.checkRules().updateInterval()),
+                SidecarSettingsFactory.from(config.settings()),
                 store,
                 measured,
                 tokens,

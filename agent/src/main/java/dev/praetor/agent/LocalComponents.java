@@ -2,6 +2,7 @@ package dev.praetor.agent;
 
 import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.agent.acl.AgentTokens;
+import dev.praetor.agent.central.CentralConfigWatches;
 import dev.praetor.agent.check.CheckFactory;
 import dev.praetor.agent.check.CheckSettings;
 import dev.praetor.agent.check.CriticalServiceReaper;
@@ -11,6 +12,7 @@ import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.handler.agent.LocalApi;
 import dev.praetor.agent.http.handler.agent.LocalStats;
+import dev.praetor.agent.local.CatalogPush;
 import dev.praetor.agent.local.CheckDefinition;
 import dev.praetor.agent.local.CheckDefinitionFormat;
 import dev.praetor.agent.local.ConfiguredDefinitionException;
@@ -18,6 +20,7 @@ import dev.praetor.agent.local.ConfiguredDefinitions;
 import dev.praetor.agent.local.DefinitionRejectedException;
 import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.Done;
+import dev.praetor.agent.local.ExposedPorts;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalSnapshot;
@@ -26,11 +29,11 @@ import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.Registrar;
 import dev.praetor.agent.local.ServiceDefinition;
+import dev.praetor.agent.local.SidecarSettings;
 import dev.praetor.agent.local.StoredDefinitions;
 import dev.praetor.agent.local.UnknownServiceException;
 import dev.praetor.agent.sync.AntiEntropy;
 import dev.praetor.agent.sync.SyncSettings;
-import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
@@ -54,6 +57,7 @@ public final class LocalComponents implements AutoCloseable {
     private final DefinitionStore store;
     private final RunningChecks checks;
     private final AntiEntropy antiEntropy;
+    private final CentralConfigWatches centralConfig;
     private final Registrar registrar;
     private final CriticalServiceReaper criticalServices;
     private final Timers timers;
@@ -76,6 +80,7 @@ public final class LocalComponents implements AutoCloseable {
             LocalState state,
             CheckSettings checkSettings,
             SyncSettings syncSettings,
+            SidecarSettings sidecarSettings,
             DefinitionStore store,
             Router router,
             AgentTokens tokens,
@@ -107,7 +112,10 @@ public final class LocalComponents implements AutoCloseable {
                 blocking,
                 random,
                 clusterSize);
-        registrar = new Registrar(node, state, checks, store, antiEntropy, clock);
+        centralConfig = new CentralConfigWatches(node.datacenter(), state, router, tokens, clock, timers, random);
+        CatalogPush push = () -> centralConfig.settled().then(_ -> antiEntropy.push());
+        registrar = new Registrar(node, state, checks, store, push, sidecarSettings, clock);
+        state.listen(new ExposedPorts(state, sidecarSettings.exposePorts()));
         criticalServices = new CriticalServiceReaper(checkSettings, state, registrar, timers, clock);
     }
 
@@ -118,20 +126,11 @@ public final class LocalComponents implements AutoCloseable {
      * @throws ConfiguredDefinitionException if a definition is invalid
      */
     public void configure(List<? extends Map<String, ?>> services, List<? extends Map<String, ?>> checks) {
-        services.forEach(tree -> configureService(ConfiguredDefinitions.service(tree)));
+        List<ServiceDefinition> definitions =
+                services.stream().map(ConfiguredDefinitions::service).toList();
+        boolean hasSidecars = definitions.stream().anyMatch(definition -> definition.sidecar() != null);
+        ignore(registrar.configure(definitions, hasSidecars ? store.load().services() : List.of()));
         checks.forEach(tree -> configureCheck(ConfiguredDefinitions.check(tree)));
-    }
-
-    private void configureService(ServiceDefinition service) {
-        String failed = "Failed to register service " + GoQuote.quote(service.name()) + ": ";
-        if (service.name().isEmpty()) {
-            throw new ConfiguredDefinitionException(failed + "Service name missing");
-        }
-        try {
-            ignore(registrar.registerService(service, service.token(), Origin.CONFIG, false));
-        } catch (DefinitionRejectedException cause) {
-            throw new ConfiguredDefinitionException(failed + cause.getMessage());
-        }
     }
 
     private void configureCheck(CheckDefinition check) {
@@ -205,6 +204,7 @@ public final class LocalComponents implements AutoCloseable {
 
     /** Schedules a full sync because a server became available or a new leader was elected. */
     public void serverFound() {
+        centralConfig.retry();
         antiEntropy.serverFound();
     }
 
@@ -215,6 +215,7 @@ public final class LocalComponents implements AutoCloseable {
 
     /** Retries denied updates after the agent's tokens changed. */
     public void tokensChanged() {
+        centralConfig.retry();
         antiEntropy.tokensChanged();
     }
 
@@ -252,6 +253,7 @@ public final class LocalComponents implements AutoCloseable {
         StoredDefinitions stored = store.load();
         registrar.restore(stored, clock.wallMillis() / 1000);
         antiEntropy.start(stored.sentTags(), registrar::deregisterService);
+        centralConfig.start();
         criticalServices.start();
     }
 
@@ -259,6 +261,7 @@ public final class LocalComponents implements AutoCloseable {
     public void close() {
         criticalServices.close();
         antiEntropy.close();
+        centralConfig.close();
         checks.close();
     }
 }

@@ -16,10 +16,12 @@ import dev.praetor.agent.http.LiveSettings;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.agent.http.handler.ServerEndpoints;
 import dev.praetor.agent.http.handler.agent.AgentRoutes;
+import dev.praetor.agent.http.handler.ui.UiEndpoints;
 import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.FileStore;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
+import dev.praetor.agent.local.SidecarSettings;
 import dev.praetor.agent.stream.MarkedReads;
 import dev.praetor.agent.sync.SyncSettings;
 import dev.praetor.base.time.Clock;
@@ -106,6 +108,14 @@ class AgentEndpointsTest {
         Api api = new Api(server.router(), cache, settings, "dc1", "n", () -> "");
         Routes routes = new Routes();
         ServerEndpoints.register(routes, api, guard);
+        UiEndpoints.register(
+                routes,
+                api,
+                () -> {
+                    throw new AssertionError("no test uses the metrics proxy");
+                },
+                blocking,
+                guard);
         AgentRoutes.registerLocal(routes, local.api(api.parameters(), guard));
         http = new HttpServer(routes, new LiveSettings(HttpSettings.defaults()));
         base = "http://127.0.0.1:"
@@ -118,6 +128,7 @@ class AgentEndpointsTest {
                 new LocalState(),
                 CheckSettings.DEFAULTS,
                 SyncSettings.DEFAULTS,
+                SidecarSettings.DEFAULTS,
                 store,
                 server.router(),
                 new AgentTokens(null),
@@ -176,6 +187,36 @@ class AgentEndpointsTest {
         assertThat(get("health/service/web?passing").body()).contains("\"Output\":\"fine\"");
         assertThat(put("agent/service/deregister/web", "").statusCode()).isEqualTo(200);
         assertThat(get("health/service/web").body()).isEqualTo("[]");
+    }
+
+    @Test
+    void syncsASidecarWithCentralConfigurationAndFollowsChanges() {
+        put("config", "{\"Kind\":\"proxy-defaults\",\"Name\":\"global\",\"Mode\":\"transparent\"}");
+        put("agent/service/register", "{\"Name\":\"web\",\"Port\":80,\"Connect\":{\"SidecarService\":{}}}");
+        assertThat(get("health/connect/web").body())
+                .contains("\"Mode\":\"transparent\"", "\"240.0.0.1\"", "Connect Sidecar Listening");
+
+        put("config", "{\"Kind\":\"service-defaults\",\"Name\":\"web\",\"Protocol\":\"grpc\"}");
+        await().until(() -> get("catalog/connect/web").body().contains("\"protocol\":\"grpc\""));
+
+        send(HttpRequest.newBuilder(URI.create(base + "config/proxy-defaults/global"))
+                .DELETE());
+        await().until(() -> !get("catalog/connect/web").body().contains("transparent"));
+
+        put("agent/service/deregister/web", "");
+        assertThat(get("catalog/connect/web").body()).isEqualTo("[]");
+        assertThat(get("agent/services").body()).isEqualTo("{}");
+    }
+
+    @Test
+    void assignsManualVirtualIps() {
+        put("config", "{\"Kind\":\"service-defaults\",\"Name\":\"web\"}");
+        assertThat(put("internal/service-virtual-ip", "{\"Service\":\"web\",\"ManualVIPs\":[\"10.0.0.1\"]}")
+                        .body())
+                .isEqualTo("{\"Found\":true,\"UnassignedFrom\":null}");
+        assertThat(put("internal/service-virtual-ip", "{\"Service\":\"web\",\"ManualVIPs\":[\"::1\"]}")
+                        .body())
+                .isEqualTo("\"::1\" is not a valid IPv4 address");
     }
 
     /** Patroni does this during a failover. */

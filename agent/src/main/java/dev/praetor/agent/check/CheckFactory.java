@@ -2,6 +2,7 @@ package dev.praetor.agent.check;
 
 import dev.praetor.agent.local.CheckKind;
 import dev.praetor.agent.local.CheckState;
+import dev.praetor.agent.local.CheckType;
 import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalState;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -90,11 +92,11 @@ public final class CheckFactory {
             case TTL ->
                 new TtlCheck(check, resumed, maximum, results, timers, clock, saved -> persist(check.origin(), saved));
             case ALIAS -> alias(check);
-            case HTTP -> periodic(check, new HttpProber(check.type(), maximum, timers, settings.tls(), proxies));
+            case HTTP -> exposable(check, type -> new HttpProber(type, maximum, timers, settings.tls(), proxies));
             case TCP -> periodic(check, new TcpProber(probe, timers, settings.tls(), checkLog));
             case UDP -> periodic(check, new UdpProber(probe, timers, checkLog));
             case SCRIPT -> periodic(check, new ScriptProber(probe, maximum, checkLog));
-            case GRPC -> periodic(check, new GrpcProber(probe, timers, settings.tls()));
+            case GRPC -> exposable(check, type -> new GrpcProber(type.probe(), timers, settings.tls()));
             case H2PING -> periodic(check, new H2PingProber(probe, timers, settings.tls()));
             case DOCKER -> periodic(check, new DockerProber(probe, maximum, timers, environment, checkLog));
             case OS_SERVICE, MAINTENANCE -> null;
@@ -112,6 +114,10 @@ public final class CheckFactory {
             return new LocalAlias(check, state, results, executor);
         }
         return new RemoteAlias(check, router, defaultToken, node.datacenter(), results, clock, timers, random);
+    }
+
+    private RunningCheck exposable(LocalCheck check, Function<CheckType, Prober> probers) {
+        return periodic(check, new ExposableProber(check, state, probers));
     }
 
     private RunningCheck periodic(LocalCheck check, Prober prober) {

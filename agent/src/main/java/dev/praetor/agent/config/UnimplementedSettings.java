@@ -29,12 +29,6 @@ final class UnimplementedSettings {
                 lines.add(words[0] + " has no effect: " + words[2]);
             }
         }
-        for (Map<String, Object> service : settings.objects("services")) {
-            if (Settings.mapOf(service.get("connect")).containsKey("sidecar_service")) {
-                lines.add("connect.sidecar_service of service " + service.get("name")
-                        + " has no effect: there is no service mesh yet");
-            }
-        }
         for (String key : List.of("retry_join", "retry_join_wan")) {
             for (String address : settings.strings(key)) {
                 if (address.startsWith("provider=")) {

@@ -33,6 +33,11 @@ public final class ConfiguredDefinitions {
      * @throws ConfiguredDefinitionException if the definition is malformed
      */
     public static ServiceDefinition service(Map<String, ?> tree) {
+        return decode(normalized(tree), ServiceDefinitionCodec.INSTANCE);
+    }
+
+    @SuppressWarnings("unchecked") // decoded sources have string keys
+    private static Map<String, @Nullable Object> normalized(Map<String, ?> tree) {
         Map<String, @Nullable Object> service = new LinkedHashMap<>(tree);
         service.remove("check");
         List<Map<String, Object>> checks = checksOf(tree);
@@ -42,7 +47,13 @@ public final class ConfiguredDefinitions {
                     checks.stream().map(ConfiguredDefinitions::withCheckId).toList());
         }
         service.computeIfPresent("weights", (key, weights) -> withDefaults(weights));
-        return decode(service, ServiceDefinitionCodec.INSTANCE);
+        if (tree.get("connect") instanceof Map<?, ?> connect
+                && connect.get("sidecar_service") instanceof Map<?, ?> sidecar) {
+            Map<Object, Object> changed = new LinkedHashMap<>(connect);
+            changed.put("sidecar_service", normalized((Map<String, ?>) sidecar));
+            service.put("connect", changed);
+        }
+        return service;
     }
 
     public static CheckDefinition check(Map<String, ?> tree) {

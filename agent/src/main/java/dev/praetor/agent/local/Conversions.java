@@ -2,6 +2,7 @@ package dev.praetor.agent.local;
 
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.model.catalog.ConnectProxyConfig;
+import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
 import dev.praetor.model.catalog.ConnectProxyConfigCodec;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
@@ -9,6 +10,8 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.ServiceAddress;
 import dev.praetor.model.catalog.ServiceConnect;
+import dev.praetor.model.catalog.Upstream;
+import dev.praetor.model.catalog.UpstreamBuilder;
 import dev.praetor.model.catalog.Weights;
 import io.netty.util.NetUtil;
 import java.time.Duration;
@@ -45,9 +48,23 @@ public final class Conversions {
                 .weights(weights == null ? DEFAULT_WEIGHTS : weights)
                 .enableTagOverride(definition.enableTagOverride())
                 .locality(definition.locality())
-                .proxy(proxy == null ? ConnectProxyConfigCodec.ZERO : proxy)
+                .proxy(proxy == null ? ConnectProxyConfigCodec.ZERO : withUpstreamTypes(proxy))
                 .connect(new ServiceConnect(connect != null && connect.connectNative(), null, null))
                 .build();
+    }
+
+    private static ConnectProxyConfig withUpstreamTypes(ConnectProxyConfig proxy) {
+        if (proxy.upstreams() == null) {
+            return proxy;
+        }
+        List<Upstream> typed = proxy.upstreams().stream()
+                .map(upstream -> upstream.destinationType().isEmpty()
+                        ? UpstreamBuilder.from(upstream)
+                                .destinationType("service")
+                                .build()
+                        : upstream)
+                .toList();
+        return ConnectProxyConfigBuilder.from(proxy).upstreams(typed).build();
     }
 
     private static @Nullable Map<String, ServiceAddress> taggedAddresses(ServiceDefinition definition) {

@@ -79,14 +79,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
     private void apply(StoreChange change) throws IOException {
         switch (change) {
             case StoreChange.PutService(LocalService service) ->
-                put(
-                        services,
-                        service.id(),
-                        new PersistedService(
-                                service.token(),
-                                service.definition(),
-                                service.origin().word()),
-                        PersistedServiceCodec.INSTANCE);
+                put(services, service.id(), PersistedService.of(service), PersistedServiceCodec.INSTANCE);
             case StoreChange.DropService(String id) -> drop(services, id);
             case StoreChange.PutCheck(LocalCheck check) ->
                 put(
@@ -121,11 +114,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
     @Override
     public StoredDefinitions load() {
         List<LocalService> loadedServices = new ArrayList<>();
-        read(
-                services,
-                PersistedServiceCodec.INSTANCE,
-                "service",
-                file -> loadedServices.add(new LocalService(file.service(), file.token(), Origin.of(file.source()))));
+        read(services, PersistedServiceCodec.INSTANCE, "service", file -> loadedServices.add(file.toLocal()));
         List<LocalCheck> loadedChecks = new ArrayList<>();
         read(
                 checks,

@@ -31,15 +31,23 @@ public record LocalCheck(
         return new LocalCheck(updated, type, token, origin, criticalSince);
     }
 
+    /** Returns a copy that runs through a proxy's listener, or directly if the port is 0. */
+    LocalCheck exposedAt(int port) {
+        return new LocalCheck(
+                HealthCheckBuilder.from(check).exposedPort(port).build(), type, token, origin, criticalSinceNanos);
+    }
+
     /**
-     * This registration in place of an existing check with the same ID, whose status and output it keeps until the next result (semantics.md 5.10).
+     * Returns this check as the replacement of one with the same ID. It keeps the exposed port, and the status and
+     * output until the next result (semantics.md 5.10).
      * {@code Status} in the definition applies only to a new check, or to one of another kind.
      */
     LocalCheck replacing(@Nullable LocalCheck existing) {
         if (existing == null || (!type.status().isEmpty() && kind() != existing.kind())) {
             return this;
         }
-        return with(existing.check.status(), existing.check.output(), existing.criticalSinceNanos);
+        return with(existing.check.status(), existing.check.output(), existing.criticalSinceNanos)
+                .exposedAt(existing.check.exposedPort());
     }
 
     private CheckKind kind() {

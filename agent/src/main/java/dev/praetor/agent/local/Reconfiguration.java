@@ -2,7 +2,6 @@ package dev.praetor.agent.local;
 
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
-import dev.praetor.model.catalog.NodeService;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,18 +32,12 @@ record Reconfiguration(LocalSnapshot next, List<LocalCheck> changed, List<String
      * @param checks each belongs to the node, to one of {@code services} or to a service registered through the API
      */
     static Reconfiguration of(
-            String node, LocalSnapshot before, List<ServiceDefinition> services, List<CheckDefinition> checks) {
+            String node, LocalSnapshot before, List<Registration> services, List<CheckDefinition> checks) {
         Map<String, LocalService> wantedServices = new LinkedHashMap<>();
         Map<String, LocalCheck> wantedChecks = new LinkedHashMap<>();
-        for (ServiceDefinition definition : services) {
-            NodeService service = Conversions.service(definition);
-            wantedServices.put(service.id(), new LocalService(service, definition.token(), Origin.CONFIG));
-            List<CheckType> types = definition.allChecks();
-            for (int index = 0; index < types.size(); index++) {
-                CheckType type = types.get(index);
-                HealthCheck check = Conversions.serviceCheck(node, service, type, index + 1, types.size());
-                wantedChecks.put(check.checkId(), new LocalCheck(check, type, definition.token(), Origin.CONFIG, null));
-            }
+        for (Registration registration : services) {
+            wantedServices.put(registration.service().id(), registration.service());
+            registration.checks().forEach(check -> wantedChecks.put(check.id(), check));
         }
         for (CheckDefinition definition : checks) {
             LocalService owner =
@@ -125,7 +118,11 @@ record Reconfiguration(LocalSnapshot next, List<LocalCheck> changed, List<String
         }
 
         private static HealthCheck withoutResult(HealthCheck check) {
-            return HealthCheckBuilder.from(check).status("").output("").build();
+            return HealthCheckBuilder.from(check)
+                    .status("")
+                    .output("")
+                    .exposedPort(0)
+                    .build();
         }
     }
 }

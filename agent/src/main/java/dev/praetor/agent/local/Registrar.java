@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ public final class Registrar {
     private final CheckRunners runners;
     private final DefinitionStore store;
     private final CatalogPush push;
+    private final SidecarSettings sidecars;
     private final RegistrationTimes times;
 
     public Registrar(
@@ -36,56 +38,102 @@ public final class Registrar {
             CheckRunners runners,
             DefinitionStore store,
             CatalogPush push,
+            SidecarSettings sidecars,
             Clock clock) {
         this.node = node;
         this.state = state;
         this.runners = runners;
         this.store = store;
         this.push = push;
+        this.sidecars = sidecars;
         this.times = new RegistrationTimes(clock);
     }
 
     /**
-     * Registers a service and its checks, replacing any service with the same ID. An existing check keeps its status
+     * Registers a service with its checks and sidecar, replacing any service with the same ID. An existing check keeps its status
      * and output (semantics.md 5.10).
      *
      * @param replaceExistingChecks whether to remove the service's checks that are not in the definition
-     * @throws DefinitionRejectedException if this agent cannot run one of the checks
+     * @throws DefinitionRejectedException if this agent cannot run one of the checks or has no port for the sidecar
      */
     public Reply<Done> registerService(
             ServiceDefinition definition, String token, Origin origin, boolean replaceExistingChecks) {
-        List<CheckType> types = definition.allChecks();
-        for (CheckType type : types) {
-            reject(runners.rejection(type, origin));
-        }
-        NodeService service = Conversions.service(definition);
         List<StoreChange> changes = new ArrayList<>();
         synchronized (this) {
-            LocalSnapshot before = state.snapshot();
-            LocalService local = new LocalService(service, token, origin).replacing(before.service(service.id()));
-            List<LocalCheck> checks = new ArrayList<>();
-            for (int index = 0; index < types.size(); index++) {
-                CheckType type = types.get(index);
-                HealthCheck check = Conversions.serviceCheck(node.name(), service, type, index + 1, types.size());
-                checks.add(new LocalCheck(check, type, token, origin, null));
-            }
-            List<String> gone = replaceExistingChecks ? notAmong(checks, before.checksOf(service.id())) : List.of();
-            state.update(snapshot -> {
-                LocalSnapshot next = snapshot.with(local);
-                for (String id : gone) {
-                    next = next.withoutCheck(id);
-                }
-                for (LocalCheck check : checks) {
-                    next = withKeptResult(next, check);
-                }
-                return next;
-            });
-            times.registered(local.id());
-            put(local, changes);
-            gone.forEach(id -> stop(id, changes));
-            checks.forEach(check -> start(check.id(), changes));
+            List<Registration> registrations = convert(
+                    definition, token, origin, id -> ports(List.of(definition)).assign(id));
+            registrations.forEach(registration -> add(registration, replaceExistingChecks, changes));
         }
         return finish(changes);
+    }
+
+    /**
+     * Registers the configured services at startup.
+     *
+     * @param persisted the services that will be restored later, whose ports sidecars must not get
+     * @throws ConfiguredDefinitionException if a definition is invalid
+     */
+    public Reply<Done> configure(List<ServiceDefinition> services, List<LocalService> persisted) {
+        List<StoreChange> changes = new ArrayList<>();
+        synchronized (this) {
+            SidecarPorts ports = new SidecarPorts(sidecars.sidecarPorts())
+                    .reserveExisting(persisted)
+                    .reserveDefined(services);
+            convertConfigured(services, ports, "").forEach(registration -> add(registration, false, changes));
+        }
+        return finish(changes);
+    }
+
+    private SidecarPorts ports(List<ServiceDefinition> definitions) {
+        return new SidecarPorts(sidecars.sidecarPorts())
+                .reserveExisting(state.snapshot().services().values())
+                .reserveDefined(definitions);
+    }
+
+    /** Converts a definition, and rejects it if this agent cannot run a check of the service or of its sidecar. */
+    private List<Registration> convert(
+            ServiceDefinition definition, String token, Origin origin, ToIntFunction<String> ports) {
+        List<Registration> registrations = Registration.of(node.name(), definition, token, origin, sidecars, ports);
+        for (Registration registration : registrations) {
+            registration.checks().forEach(check -> reject(runners.rejection(check.type(), origin)));
+        }
+        return registrations;
+    }
+
+    private List<Registration> convertConfigured(
+            List<ServiceDefinition> services, SidecarPorts ports, String errorPrefix) {
+        List<Registration> registrations = new ArrayList<>();
+        for (ServiceDefinition service : services) {
+            try {
+                reject(service.name().isEmpty() ? "Service name missing" : null);
+                registrations.addAll(convert(service, service.token(), Origin.CONFIG, ports::assign));
+            } catch (DefinitionRejectedException cause) {
+                throw new ConfiguredDefinitionException(errorPrefix + "Failed to register service "
+                        + GoQuote.quote(service.name()) + ": " + cause.getMessage());
+            }
+        }
+        return registrations;
+    }
+
+    private void add(Registration registration, boolean replaceExistingChecks, List<StoreChange> changes) {
+        LocalService local = registration.service();
+        List<LocalCheck> checks = registration.checks();
+        List<String> gone =
+                replaceExistingChecks ? notAmong(checks, state.snapshot().checksOf(local.id())) : List.of();
+        state.update(snapshot -> {
+            LocalSnapshot next = snapshot.with(local.replacing(snapshot.service(local.id())));
+            for (String id : gone) {
+                next = next.withoutCheck(id);
+            }
+            for (LocalCheck check : checks) {
+                next = withKeptResult(next, check);
+            }
+            return next;
+        });
+        times.registered(local.id());
+        put(local, changes);
+        gone.forEach(id -> stop(id, changes));
+        checks.forEach(check -> start(check.id(), changes));
     }
 
     /**
@@ -147,7 +195,7 @@ public final class Registrar {
 
     private void removeWithSidecar(String id, List<StoreChange> changes) {
         remove(id, changes);
-        LocalService sidecar = state.snapshot().service(id + "-sidecar-proxy");
+        LocalService sidecar = state.snapshot().service(Sidecars.id(id));
         if (sidecar != null && sidecar.service().locallyRegisteredAsSidecar()) {
             remove(sidecar.id(), changes);
         }
@@ -233,11 +281,13 @@ public final class Registrar {
     public Reply<Done> reconfigure(List<ServiceDefinition> services, List<CheckDefinition> checks) {
         List<StoreChange> changes = new ArrayList<>();
         synchronized (this) {
-            reject(services, checks);
+            List<Registration> registrations =
+                    convertConfigured(services, ports(services), "Failed reloading services: ");
+            rejectChecks(registrations, checks);
             LocalSnapshot before = state.snapshot();
             List<Reconfiguration> computed = new ArrayList<>();
             state.update(snapshot -> {
-                Reconfiguration change = Reconfiguration.of(node.name(), snapshot, services, checks);
+                Reconfiguration change = Reconfiguration.of(node.name(), snapshot, registrations, checks);
                 computed.add(change);
                 return change.next();
             });
@@ -260,21 +310,14 @@ public final class Registrar {
                 .forEach(service -> times.registered(service.id()));
     }
 
-    private void reject(List<ServiceDefinition> services, List<CheckDefinition> checks) {
+    private void rejectChecks(List<Registration> services, List<CheckDefinition> checks) {
         Set<String> ids = new LinkedHashSet<>();
-        for (ServiceDefinition service : services) {
-            String reason = service.name().isEmpty() ? "Service name missing" : rejection(service.allChecks());
-            if (reason != null) {
-                throw new ConfiguredDefinitionException("Failed reloading services: Failed to register service "
-                        + GoQuote.quote(service.name()) + ": " + reason);
-            }
-            ids.add(service.effectiveId());
-        }
+        services.forEach(registration -> ids.add(registration.service().id()));
         state.snapshot().services().values().stream()
                 .filter(each -> each.origin() == Origin.API)
                 .forEach(each -> ids.add(each.id()));
         for (CheckDefinition check : checks) {
-            String reason = rejection(List.of(check.type()));
+            String reason = runners.rejection(check.type(), Origin.CONFIG);
             if (!check.serviceId().isEmpty() && !ids.contains(check.serviceId())) {
                 reason = new UnknownServiceException(check.serviceId()).getMessage();
             } else if (check.effectiveId().isEmpty()) {
@@ -287,17 +330,9 @@ public final class Registrar {
         }
     }
 
-    private @Nullable String rejection(List<CheckType> types) {
-        return types.stream()
-                .map(type -> runners.rejection(type, Origin.CONFIG))
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(null);
-    }
-
     /** Restores persisted definitions. Configured definitions take precedence. Call once, before serving clients. */
     public synchronized void restore(StoredDefinitions stored, long wallSeconds) {
-        Restoration restoration = new Restoration(stored, wallSeconds);
+        Restoration restoration = new Restoration(stored, sidecars, wallSeconds);
         state.update(restoration::into);
         stored.registeredMillis().forEach(times::restored);
         for (LocalCheck check : restoration.restoredChecks()) {

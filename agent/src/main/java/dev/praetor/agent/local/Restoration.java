@@ -14,11 +14,13 @@ import org.jspecify.annotations.Nullable;
 final class Restoration {
 
     private final StoredDefinitions stored;
+    private final SidecarSettings sidecars;
     private final Map<String, CheckState> valid = new HashMap<>();
     private final List<LocalCheck> restored = new ArrayList<>();
     private final List<StoreChange> outdated = new ArrayList<>();
 
-    Restoration(StoredDefinitions stored, long wallSeconds) {
+    Restoration(StoredDefinitions stored, SidecarSettings sidecars, long wallSeconds) {
+        this.sidecars = sidecars;
         this.stored = stored;
         for (CheckState state : stored.states()) {
             if (state.expires() > wallSeconds) {
@@ -33,7 +35,7 @@ final class Restoration {
         LocalSnapshot next = configured;
         for (LocalService service : stored.services()) {
             if (configured.service(service.id()) == null) {
-                next = next.with(service);
+                next = next.with(sidecars.initial(service));
             } else {
                 outdated.add(new StoreChange.DropService(service.id()));
             }
@@ -45,7 +47,7 @@ final class Restoration {
                 outdated.add(new StoreChange.DropCheck(check.id()));
                 continue;
             }
-            LocalCheck started = begun(check);
+            LocalCheck started = begun(check).exposedAt(0);
             restored.add(started);
             next = next.with(started);
         }

@@ -50,6 +50,11 @@ public record ServiceDefinition(
         return id.isEmpty() ? name : id;
     }
 
+    /** Returns the nested sidecar as written, or {@code null}. See {@link Sidecars#of} for its defaults. */
+    public @Nullable ServiceDefinition sidecar() {
+        return connect == null ? null : connect.sidecarService();
+    }
+
     /** Returns all checks in order. An empty {@code check} is skipped, but empty entries in {@code checks} are kept. */
     public List<CheckType> allChecks() {
         List<CheckType> all = new ArrayList<>();

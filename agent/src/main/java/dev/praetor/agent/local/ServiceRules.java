@@ -1,8 +1,11 @@
 package dev.praetor.agent.local;
 
 import dev.praetor.model.catalog.Weights;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Validates service definitions, with Consul's messages and order (http-api.md row 61). Pure. */
@@ -40,11 +43,37 @@ public final class ServiceRules {
         if (meta != null) {
             return "Invalid Service Meta: " + meta;
         }
-        List<String> kind = KindRules.violations(definition);
+        List<String> kind = new ArrayList<>(KindRules.violations(definition));
+        ServiceDefinition sidecar = definition.sidecar();
+        if (sidecar != null && !sidecar.id().isEmpty()) {
+            kind.add("A SidecarService cannot specify an ID as this is managed by the agent");
+        }
+        if (sidecar != null && sidecar.sidecar() != null) {
+            kind.add("A SidecarService cannot have a nested SidecarService");
+        }
         if (!kind.isEmpty()) {
             return "Validation failed: " + combined(kind);
         }
-        return checksViolation(definition.allChecks());
+        String checks = checksViolation(definition.allChecks(), "Invalid check: ");
+        return checks != null || sidecar == null
+                ? checks
+                : checksViolation(sidecar.allChecks(), "Invalid check in sidecar_service: ");
+    }
+
+    /** Validates the result of {@link Sidecars#of}. Returns the complete error message, or {@code null}. */
+    public static @Nullable String sidecarViolation(ServiceDefinition sidecar) {
+        String field = Stream.of(
+                        firstViolation(sidecar),
+                        weightsViolation(sidecar.weights()),
+                        MetadataRules.violation(sidecar.meta()))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+        if (field != null) {
+            return "Invalid SidecarService: " + field;
+        }
+        List<String> kind = KindRules.violations(sidecar);
+        return kind.isEmpty() ? null : "Failed Validation: " + combined(kind);
     }
 
     private static @Nullable String weightsViolation(@Nullable Weights weights) {
@@ -63,11 +92,11 @@ public final class ServiceRules {
         return null;
     }
 
-    private static @Nullable String checksViolation(List<CheckType> checks) {
+    private static @Nullable String checksViolation(List<CheckType> checks, String prefix) {
         for (CheckType check : checks) {
             String violation = CheckRules.violation(check);
             if (violation != null) {
-                return "Invalid check: " + violation;
+                return prefix + violation;
             }
         }
         for (CheckType check : checks) {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.sync;
 
+import dev.praetor.agent.local.CentralStatus;
 import dev.praetor.agent.local.LocalChange;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
@@ -113,6 +114,9 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
             }
             LocalService service = local.service(check.check().serviceId());
             HealthCheck known = remote.check(id);
+            if (service != null && service.central() == CentralStatus.PENDING) {
+                return;
+            }
             if (known == null
                     || !CatalogComparison.checkExceptOutput(
                             check.check(), known, service == null ? null : service.service())) {
@@ -133,9 +137,10 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
                     if (known != null && !id.equals(SERVERS_SERVICE)) {
                         removed.add(new SyncStep.DropService(id));
                     }
-                } else if (known == null
-                        || rules.isUnsure().test(service)
-                        || !CatalogComparison.service(service.service(), known)) {
+                } else if (service.central() != CentralStatus.PENDING
+                        && (known == null
+                                || rules.isUnsure().test(service)
+                                || !CatalogComparison.service(service.service(), known))) {
                     written.add(new SyncStep.PushService(service, includedChecks(service)));
                 }
             }

@@ -8,6 +8,7 @@ import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Registrar;
+import dev.praetor.agent.local.SidecarSettings;
 import dev.praetor.agent.local.StoredDefinitions;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
@@ -66,7 +67,14 @@ class ScriptPermissionTest {
                 task -> {},
                 new Random(1));
         RunningChecks checks = new RunningChecks(settings, factory);
-        new Registrar(NODE, state, checks, DefinitionStore.NONE, () -> Reply.of(null), new ManualClock())
+        new Registrar(
+                        NODE,
+                        state,
+                        checks,
+                        DefinitionStore.NONE,
+                        () -> Reply.of(null),
+                        SidecarSettings.DEFAULTS,
+                        new ManualClock())
                 .restore(new StoredDefinitions(List.of(), List.of(script), List.of(), List.of()), 0);
         return checks;
     }

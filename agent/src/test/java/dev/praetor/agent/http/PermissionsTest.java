@@ -21,6 +21,7 @@ import dev.praetor.agent.local.Done;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
+import dev.praetor.agent.local.SidecarSettings;
 import dev.praetor.agent.sync.SyncSettings;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.metrics.MetricNames;
@@ -93,6 +94,7 @@ class PermissionsTest {
             state,
             CheckSettings.DEFAULTS,
             SyncSettings.DEFAULTS,
+            SidecarSettings.DEFAULTS,
             DefinitionStore.NONE,
             nobody,
             new AgentTokens(null),

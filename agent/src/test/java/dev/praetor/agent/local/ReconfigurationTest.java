@@ -30,6 +30,7 @@ class ReconfigurationTest {
             runners,
             DefinitionStore.NONE,
             () -> Reply.of(Done.DONE),
+            SidecarSettings.DEFAULTS,
             clock);
 
     @SuppressWarnings("unchecked") // the tests give objects

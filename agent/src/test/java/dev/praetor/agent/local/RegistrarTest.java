@@ -42,6 +42,7 @@ class RegistrarTest {
                 pushes++;
                 return Reply.of(Done.DONE);
             },
+            SidecarSettings.DEFAULTS,
             clock);
 
     private void register(String json) {

@@ -11,6 +11,7 @@ import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.Registrar;
+import dev.praetor.agent.local.SidecarSettings;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.gossip.UserEvent;
@@ -44,8 +45,8 @@ class RemovedServicesTest {
             Runnable::run,
             new Random(1),
             () -> 1);
-    private final Registrar registrar =
-            new Registrar(NODE, local, new FakeRunners(), DefinitionStore.NONE, antiEntropy, clock);
+    private final Registrar registrar = new Registrar(
+            NODE, local, new FakeRunners(), DefinitionStore.NONE, antiEntropy, SidecarSettings.DEFAULTS, clock);
     private final RemovalListener news = new RemovalListener("n", antiEntropy::onRemovalGossip);
 
     private void start() {

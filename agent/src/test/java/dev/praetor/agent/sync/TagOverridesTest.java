@@ -13,6 +13,7 @@ import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.Registrar;
 import dev.praetor.agent.local.ServiceDefinition;
+import dev.praetor.agent.local.SidecarSettings;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.catalog.NodeService;
@@ -51,7 +52,8 @@ class TagOverridesTest {
                 new Random(1),
                 () -> 1);
         final CheckRunners runners = new FakeRunners();
-        final Registrar registrar = new Registrar(NODE, local, runners, DefinitionStore.NONE, antiEntropy, clock);
+        final Registrar registrar =
+                new Registrar(NODE, local, runners, DefinitionStore.NONE, antiEntropy, SidecarSettings.DEFAULTS, clock);
     }
 
     private static ServiceDefinition web(int port, String... tags) {

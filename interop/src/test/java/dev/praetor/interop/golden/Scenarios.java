@@ -70,6 +70,8 @@ record Scenarios(Path scratch, Map<String, String> environment) {
             "health-read",
             "http-caching",
             "agent-service",
+            "agent-sidecar",
+            "central-config",
             "agent-checks",
             "agent-service-checks",
             "agent-health",

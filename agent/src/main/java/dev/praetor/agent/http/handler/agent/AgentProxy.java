@@ -2,7 +2,6 @@ package dev.praetor.agent.http.handler.agent;
 
 import dev.praetor.model.catalog.AccessLogsConfig;
 import dev.praetor.model.catalog.EnvoyExtension;
-import dev.praetor.model.catalog.ExposeConfig;
 import dev.praetor.model.catalog.MeshGatewayConfig;
 import dev.praetor.model.catalog.TransparentProxyConfig;
 import dev.praetor.model.wire.GoStruct;
@@ -26,5 +25,5 @@ public record AgentProxy(
         @OmitEmpty @Nullable Map<String, Object> config,
         @OmitEmpty @Nullable List<AgentUpstream> upstreams,
         MeshGatewayConfig meshGateway,
-        ExposeConfig expose,
+        AgentExpose expose,
         @OmitEmpty @Nullable AccessLogsConfig accessLogs) {}

@@ -81,7 +81,7 @@ final class AgentServices {
                 proxy.config(),
                 upstreams(proxy.upstreams()),
                 proxy.meshGateway(),
-                proxy.expose(),
+                AgentExpose.of(proxy.expose()),
                 accessLogs.equals(AccessLogsConfigCodec.ZERO) ? null : accessLogs);
     }
 
@@ -92,8 +92,10 @@ final class AgentServices {
     }
 
     private static AgentUpstream upstream(Upstream upstream) {
+        boolean untyped = upstream.destinationType().isEmpty() && !upstream.centrallyConfigured();
         return new AgentUpstreamBuilder()
-                .destinationType(upstream.destinationType().isEmpty() ? "service" : upstream.destinationType())
+                .destinationType(untyped ? "service" : upstream.destinationType())
+                .destinationPartition(upstream.destinationPartition())
                 .destinationNamespace(upstream.destinationNamespace())
                 .destinationPeer(upstream.destinationPeer())
                 .destinationName(upstream.destinationName())
@@ -104,7 +106,6 @@ final class AgentServices {
                 .localBindSocketMode(upstream.localBindSocketMode())
                 .config(upstream.config())
                 .meshGateway(upstream.meshGateway())
-                .centrallyConfigured(upstream.centrallyConfigured())
                 .build();
     }
 }

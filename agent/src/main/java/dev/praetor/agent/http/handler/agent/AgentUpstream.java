@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 @GoStruct("api.Upstream")
 public record AgentUpstream(
         @OmitEmpty String destinationType,
+        @OmitEmpty String destinationPartition,
         @OmitEmpty String destinationNamespace,
         @OmitEmpty String destinationPeer,
         String destinationName,
@@ -19,5 +20,4 @@ public record AgentUpstream(
         @OmitEmpty String localBindSocketPath,
         @OmitEmpty String localBindSocketMode,
         @OmitEmpty @Nullable Map<String, Object> config,
-        MeshGatewayConfig meshGateway,
-        @OmitEmpty boolean centrallyConfigured) {}
+        MeshGatewayConfig meshGateway) {}

@@ -5,13 +5,16 @@ import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.DefinitionRejectedException;
+import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.ServiceDefinition;
 import dev.praetor.agent.local.ServiceDefinitionCodec;
 import dev.praetor.agent.local.ServiceRules;
+import dev.praetor.agent.local.Sidecars;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.server.auth.Permissions;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +35,31 @@ public final class ServiceRegister implements LocalHandler {
         return permissions -> {
             reject(ServiceRules.violation(definition));
             LocalWrites.registration(permissions, api.state().snapshot(), definition);
-            try {
-                return LocalApi.emptyAfter(api.registrar()
-                        .registerService(definition, api.token(request), Origin.API, replacesChecks(request)));
-            } catch (DefinitionRejectedException cause) {
-                throw new HttpError(500, String.valueOf(cause.getMessage()));
+            if (definition.sidecar() == null) {
+                return register(request, definition);
             }
+            ServiceDefinition sidecar = Objects.requireNonNull(Sidecars.of(definition));
+            reject(ServiceRules.sidecarViolation(sidecar));
+            Reply<Permissions> ofSidecar = sidecar.token().isEmpty()
+                    ? Reply.of(permissions)
+                    : api.guard().withToken(_ -> sidecar.token()).permissions(request);
+            return ofSidecar.then(granted -> {
+                LocalSnapshot snapshot = api.state().snapshot();
+                // Resolving the sidecar's token may have taken long enough for the service ID to change hands.
+                LocalWrites.registration(permissions, snapshot, definition);
+                LocalWrites.registration(granted, snapshot, sidecar);
+                return register(request, definition);
+            });
         };
+    }
+
+    private Reply<Response> register(Request request, ServiceDefinition definition) {
+        try {
+            return LocalApi.emptyAfter(api.registrar()
+                    .registerService(definition, api.token(request), Origin.API, replacesChecks(request)));
+        } catch (DefinitionRejectedException cause) {
+            throw new HttpError(500, String.valueOf(cause.getMessage()));
+        }
     }
 
     private static void reject(@Nullable String violation) {

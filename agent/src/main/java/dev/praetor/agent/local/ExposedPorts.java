@@ -1,0 +1,97 @@
+package dev.praetor.agent.local;
+
+import dev.praetor.model.catalog.ExposePath;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the exposed ports of checks up to date. A check has a port while a local proxy with {@code Expose.Checks}
+ * serves its service. Thread-safe; the lock is not held while the state is updated.
+ */
+public final class ExposedPorts implements LocalState.Listener {
+
+    private static final Logger log = LoggerFactory.getLogger("agent");
+
+    private final LocalState state;
+    private final PortRange range;
+
+    /** The service IDs whose checks are exposed, by proxy ID. */
+    private final Map<String, String> exposedByProxy = new HashMap<>();
+
+    public ExposedPorts(LocalState state, PortRange range) {
+        this.state = state;
+        this.range = range;
+    }
+
+    @Override
+    public void changed(LocalChange change) {
+        for (String serviceId : affectedServices(change)) {
+            state.update(snapshot -> update(snapshot, serviceId));
+        }
+    }
+
+    private synchronized Set<String> affectedServices(LocalChange change) {
+        LocalSnapshot snapshot = state.snapshot();
+        Set<String> affected = new TreeSet<>();
+        for (String id : change.services()) {
+            LocalService proxy = snapshot.service(id);
+            boolean isProxy = proxy != null && !proxy.service().kind().isEmpty();
+            String exposed = isProxy ? ExposedCheck.exposedService(proxy) : "";
+            String before = exposed.isEmpty() ? exposedByProxy.remove(id) : exposedByProxy.put(id, exposed);
+            affected.add(exposed);
+            affected.add(before == null ? "" : before);
+        }
+        affected.remove("");
+        for (String id : change.checks()) {
+            LocalCheck check = snapshot.check(id);
+            if (check != null
+                    && (check.check().exposedPort() != 0
+                            || exposedByProxy.containsValue(check.check().serviceId()))) {
+                affected.add(check.check().serviceId());
+            }
+        }
+        return affected;
+    }
+
+    private LocalSnapshot update(LocalSnapshot snapshot, String serviceId) {
+        boolean exposed = ExposedCheck.proxyOf(snapshot, serviceId) != null;
+        LocalSnapshot next = snapshot;
+        for (LocalCheck check : snapshot.checksOf(serviceId)) {
+            boolean needsPort = exposed && ExposedCheck.path(check) != null;
+            boolean hasPort = check.check().exposedPort() != 0;
+            if (hasPort && !needsPort) {
+                next = next.with(check.exposedAt(0));
+            } else if (needsPort && !hasPort) {
+                next = expose(next, check);
+            }
+        }
+        return next;
+    }
+
+    private LocalSnapshot expose(LocalSnapshot snapshot, LocalCheck check) {
+        Set<Integer> used = new HashSet<>();
+        snapshot.checks().values().forEach(each -> used.add(each.check().exposedPort()));
+        for (LocalService local : snapshot.services().values()) {
+            used.add(local.service().port());
+            List<ExposePath> paths = local.service().proxy().expose().paths();
+            if (paths != null) {
+                paths.forEach(path -> used.add(path.listenerPort()));
+            }
+        }
+        int port = range.lowestFree(used);
+        if (port == 0) {
+            log.atWarn()
+                    .addKeyValue("check", check.id())
+                    .log("No port is free between ports.expose_min_port and ports.expose_max_port; the check runs"
+                            + " without the proxy");
+            return snapshot;
+        }
+        return snapshot.with(check.exposedAt(port));
+    }
+}
