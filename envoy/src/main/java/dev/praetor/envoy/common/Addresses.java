@@ -2,6 +2,7 @@ package dev.praetor.envoy.common;
 
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.envoy.type.Message;
+import java.util.List;
 
 /** Builds Envoy's address messages. */
 public final class Addresses {
@@ -26,5 +27,12 @@ public final class Addresses {
     /** Returns the CIDR range that contains only the given IP address. */
     public static Message singleIp(String ip) {
         return Message.of("address_prefix", ip).with("prefix_len", ip.contains(":") ? 128 : 32);
+    }
+
+    /** Returns a cluster with one fixed endpoint and no discovery type. */
+    public static Message cluster(String name, Message address) {
+        Message endpoints = Message.of("lb_endpoints", List.of(Message.of("endpoint.address", address)));
+        return Message.of("name", name)
+                .with("load_assignment", Message.of("cluster_name", name).with("endpoints", List.of(endpoints)));
     }
 }

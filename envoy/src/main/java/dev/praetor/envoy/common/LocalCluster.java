@@ -38,10 +38,9 @@ public record LocalCluster(String name, Message address, String protocol, Durati
 
     @Override
     public Resource compute(Reader reader) {
-        Message endpoints = Message.of("lb_endpoints", List.of(Message.of("endpoint.address", address)));
-        Message cluster = Message.of("type", "STATIC")
+        Message cluster = Addresses.cluster(name, address)
+                .with("type", "STATIC")
                 .with("connect_timeout", connectTimeout)
-                .with("load_assignment", Message.of("cluster_name", name).with("endpoints", List.of(endpoints)))
                 .withIf(
                         maxConnections > 0,
                         "circuit_breakers.thresholds",

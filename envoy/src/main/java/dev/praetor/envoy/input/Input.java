@@ -139,11 +139,11 @@ public sealed interface Input<T> extends Key<T> {
         }
     }
 
-    /** The HTTP and gRPC checks of a service instance that its proxy exposes. */
-    record Checks(String node, String serviceId) implements Input<ExposedChecks> {
+    /** The HTTP and gRPC checks that a proxy exposes for its service instance. */
+    record Checks(String node, String proxyId) implements Input<ExposedChecks> {
         @Override
         public String describe() {
-            return "checks of " + GoQuote.quote(serviceId);
+            return "exposed checks of " + GoQuote.quote(proxyId);
         }
     }
 }

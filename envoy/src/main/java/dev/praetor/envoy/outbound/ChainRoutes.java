@@ -1,6 +1,7 @@
 package dev.praetor.envoy.outbound;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.common.MeshEntry;
 import dev.praetor.envoy.common.Routes;
 import dev.praetor.envoy.input.Input;
@@ -47,7 +48,7 @@ record ChainRoutes(String name, Input.Chain chain) implements ResourceKey {
         CompiledDiscoveryChain compiled = reader.get(chain);
         DiscoveryGraphNode start = compiled.node(compiled.startNode());
         List<Message> routes = start.type().equals(DiscoveryGraphNode.ROUTER)
-                ? Chains.orEmpty(start.routes()).stream()
+                ? Lists.orEmpty(start.routes()).stream()
                         .map(route -> route(compiled, route))
                         .toList()
                 : List.of(defaultRoute(compiled, start));
@@ -89,7 +90,7 @@ record ChainRoutes(String name, Input.Chain chain) implements ResourceKey {
         Message action = node.type().equals(DiscoveryGraphNode.SPLITTER)
                 ? Message.of(
                         "weighted_clusters.clusters",
-                        Chains.orEmpty(node.splits()).stream()
+                        Lists.orEmpty(node.splits()).stream()
                                 .map(split -> weighted(compiled, split))
                                 .toList())
                 : Message.of("cluster", cluster(compiled, node));
@@ -119,8 +120,8 @@ record ChainRoutes(String name, Input.Chain chain) implements ResourceKey {
     }
 
     private static @Nullable Message retryPolicy(ServiceRouteDestination destination) {
-        List<Integer> statusCodes = Chains.orEmpty(destination.retryOnStatusCodes());
-        Set<String> conditions = new LinkedHashSet<>(Chains.orEmpty(destination.retryOn()));
+        List<Integer> statusCodes = Lists.orEmpty(destination.retryOnStatusCodes());
+        Set<String> conditions = new LinkedHashSet<>(Lists.orEmpty(destination.retryOn()));
         if (destination.retryOnConnectFailure()) {
             conditions.add("connect-failure");
         }
@@ -160,7 +161,7 @@ record ChainRoutes(String name, Input.Chain chain) implements ResourceKey {
                 || !(balancer.policy().equals("ring_hash") || balancer.policy().equals("maglev"))) {
             return List.of();
         }
-        return Chains.orEmpty(balancer.hashPolicies()).stream()
+        return Lists.orEmpty(balancer.hashPolicies()).stream()
                 .map(policy -> hashSource(policy).with("terminal", policy.terminal()))
                 .toList();
     }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Reads compiled discovery chains. */
 final class Chains {
@@ -40,9 +39,5 @@ final class Chains {
     /** Returns whether the chain's routes are a resource of their own instead of a part of the listener. */
     static boolean usesRds(CompiledDiscoveryChain chain) {
         return Protocols.isHttp(chain.protocol()) && !chain.isDefault();
-    }
-
-    static <T> List<T> orEmpty(@Nullable List<T> list) {
-        return list == null ? List.of() : list;
     }
 }

@@ -3,6 +3,7 @@ package dev.praetor.envoy.outbound;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.envoy.common.Addresses;
 import dev.praetor.envoy.common.FixedResource;
+import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.common.ProxySettings;
 import dev.praetor.envoy.common.Routes;
 import dev.praetor.envoy.input.Input;
@@ -63,7 +64,7 @@ final class ExternalDestinations {
             return;
         }
         String service = defaults.name();
-        for (String address : Chains.orEmpty(destination.addresses())) {
+        for (String address : Lists.orEmpty(destination.addresses())) {
             String name = Names.externalCluster(service, address, caller.datacenter(), trustDomain);
             Message cluster = Clusters.service(name, ProxySettings.DEFAULT_CONNECT_TIMEOUT, caller);
             manifest.add(new MeshCluster(

@@ -1,5 +1,6 @@
 package dev.praetor.envoy.outbound;
 
+import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.common.Routes;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.model.config.chain.ServiceRouteHTTPMatch;
@@ -23,8 +24,8 @@ final class RouteMatches {
             return Routes.MATCH_ALL;
         }
         List<Message> headers = new ArrayList<>();
-        Chains.orEmpty(http.header()).forEach(header -> headers.add(header(header)));
-        List<String> methods = Chains.orEmpty(http.methods());
+        Lists.orEmpty(http.header()).forEach(header -> headers.add(header(header)));
+        List<String> methods = Lists.orEmpty(http.methods());
         if (!methods.isEmpty()) {
             headers.add(Message.of("name", ":method").with("string_match.safe_regex.regex", String.join("|", methods)));
         }
@@ -33,7 +34,7 @@ final class RouteMatches {
                 .with("headers", headers)
                 .with(
                         "query_parameters",
-                        Chains.orEmpty(http.queryParam()).stream()
+                        Lists.orEmpty(http.queryParam()).stream()
                                 .map(RouteMatches::parameter)
                                 .toList());
     }

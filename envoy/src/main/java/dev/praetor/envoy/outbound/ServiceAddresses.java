@@ -1,5 +1,6 @@
 package dev.praetor.envoy.outbound;
 
+import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.common.ProxySettings;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Instance;
@@ -24,8 +25,8 @@ record ServiceAddresses(Input.Chain chain) implements Derived<ServiceAddresses.V
     @Override
     public Value compute(Reader reader) {
         CompiledDiscoveryChain compiled = reader.get(chain);
-        Set<String> virtualIps = new TreeSet<>(Chains.orEmpty(compiled.autoVirtualIps()));
-        virtualIps.addAll(Chains.orEmpty(compiled.manualVirtualIps()));
+        Set<String> virtualIps = new TreeSet<>(Lists.orEmpty(compiled.autoVirtualIps()));
+        virtualIps.addAll(Lists.orEmpty(compiled.manualVirtualIps()));
         reader.get(new Input.Instances(chain.service(), chain.datacenter(), ""))
                 .forEach(instance -> virtualIps.addAll(instance.virtualIps()));
 

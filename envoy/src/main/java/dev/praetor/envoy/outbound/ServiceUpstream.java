@@ -2,6 +2,7 @@ package dev.praetor.envoy.outbound;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.envoy.common.FixedResource;
+import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.TrustDomain;
 import dev.praetor.envoy.resource.Derived;
@@ -68,7 +69,7 @@ record ServiceUpstream(String id, Input.Chain chain, UpstreamSettings settings, 
         List<String> targetIds = new ArrayList<>(List.of(resolver.target()));
         List<String> names = List.of(baseName);
         if (resolver.failover() != null) {
-            targetIds.addAll(Chains.orEmpty(resolver.failover().targets()));
+            targetIds.addAll(Lists.orEmpty(resolver.failover().targets()));
             names = IntStream.range(0, targetIds.size())
                     .mapToObj(i -> Names.failoverCluster(i, baseName))
                     .toList();

@@ -1,11 +1,13 @@
 package dev.praetor.envoy.sidecar;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.envoy.common.AccessLogs;
 import dev.praetor.envoy.common.FixedResource;
 import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.common.LocalCluster;
 import dev.praetor.envoy.common.MeshTls;
 import dev.praetor.envoy.common.ProxySettings;
+import dev.praetor.envoy.inbound.Inbound;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Proxy;
 import dev.praetor.envoy.outbound.Outbound;
@@ -18,6 +20,7 @@ import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.EncodingException;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.envoy.type.UserJson;
+import dev.praetor.model.catalog.AccessLogsConfig;
 import java.util.List;
 import java.util.Set;
 
@@ -38,9 +41,21 @@ public record Sidecar(String node, String proxyId) implements Derived<Manifest> 
         tls.secrets().forEach(manifest::add);
         manifest.attempt(
                 "local application", Set.of(ResourceType.CLUSTER), () -> manifest.add(localApp(proxy, settings)));
-        ListenerOptions options = new ListenerOptions(List.of(), List.of(), tracing(settings, manifest));
+        ListenerOptions options = listenerOptions(proxy, settings, manifest);
+        Inbound.add(manifest, reader, node, proxy, settings, options);
         Outbound.add(manifest, reader, proxy, settings, options);
         return manifest.build();
+    }
+
+    private static ListenerOptions listenerOptions(Proxy proxy, ProxySettings settings, Manifest.Builder manifest) {
+        Message tracing = tracing(settings, manifest);
+        AccessLogsConfig logs = proxy.config().accessLogs();
+        try {
+            return new ListenerOptions(AccessLogs.forListeners(logs), AccessLogs.forFilters(logs), tracing);
+        } catch (EncodingException e) {
+            manifest.warn("access logs are disabled: " + e.getMessage());
+            return new ListenerOptions(List.of(), List.of(), tracing);
+        }
     }
 
     private static Message tracing(ProxySettings settings, Manifest.Builder manifest) {

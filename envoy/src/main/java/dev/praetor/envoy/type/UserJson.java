@@ -3,6 +3,8 @@ package dev.praetor.envoy.type;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the Envoy JSON that users write in escape hatches such as {@code envoy_cluster_json}. */
 public final class UserJson {
@@ -20,17 +22,32 @@ public final class UserJson {
      * @throws EncodingException with the setting and the path of the offending value
      */
     public static Message parse(String setting, String json, String type) {
+        Object tree = read(setting, json);
+        try {
+            return new Encoded(type, Encoder.encode(TypeTable.message(type), tree)).decode();
+        } catch (EncodingException e) {
+            throw new EncodingException("invalid " + setting + ": " + e.getMessage());
+        }
+    }
+
+    /** Parses a JSON object without checking it against a type. */
+    public static Map<?, ?> parseObject(String setting, String json) {
+        if (read(setting, json) instanceof Map<?, ?> object) {
+            return object;
+        }
+        throw new EncodingException("invalid " + setting + ": expected a JSON object");
+    }
+
+    private static @Nullable Object read(String setting, String json) {
         byte[] text = json.getBytes(StandardCharsets.UTF_8);
         if (text.length > MAX_BYTES) {
             throw new EncodingException(
                     "invalid " + setting + ": " + text.length + " bytes exceed the limit of " + MAX_BYTES);
         }
         try {
-            return new Encoded(type, Encoder.encode(TypeTable.message(type), JsonTree.parse(text))).decode();
+            return JsonTree.parse(text);
         } catch (JsonSyntaxException e) {
             throw new EncodingException("invalid " + setting + ": " + e.located());
-        } catch (EncodingException e) {
-            throw new EncodingException("invalid " + setting + ": " + e.getMessage());
         }
     }
 }

@@ -2,36 +2,39 @@ package dev.praetor.envoy.sidecar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.envoy.input.ExposedChecks;
+import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.testing.ProxyResources;
 import dev.praetor.envoy.testing.Recordings;
 import dev.praetor.envoy.testing.Scenario;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.envoy.type.UserJson;
+import dev.praetor.model.catalog.ExposePath;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares the outbound side of every sidecar with the configuration that Envoy received from Consul. */
+/** Compares every sidecar with the configuration that Envoy received from Consul. */
 class RecordingsTest {
 
-    private static final Pattern INBOUND =
-            Pattern.compile("(public_listener|own_public|exposed_|jwks_cluster_|local_ext_authz|local_access_log).*");
+    /** The lines that differ on purpose, by scenario. InboundTest and AuthorizationTest cover them. */
+    private static final Map<String, String> FIXES = Map.of(
+            "jwt", ".*(http_uri\\.timeout|\\.rules\\.policies).*",
+            "jwt-default-deny", ".*http_uri\\.timeout.*");
 
-    /** Access logs and extensions also change outbound resources, and are compared with the inbound side. */
     static Stream<String> scenarios() {
-        return Recordings.names().stream()
-                .filter(name -> !name.startsWith("access-logs-") && !name.startsWith("extension-"));
+        return Recordings.names().stream().filter(name -> !name.startsWith("extension-"));
     }
 
     @ParameterizedTest
     @MethodSource("scenarios")
     void matchesConsul(String name) {
-        Scenario scenario = Scenario.load(name);
+        Scenario scenario = Scenario.load(name)
+                .override(new Input.Checks(Scenario.NODE, "web-sidecar-proxy"), RecordingsTest::checks);
         assertThat(scenario.sidecars()).isNotEmpty();
         scenario.sidecars().forEach((label, proxyId) -> {
             Object recorded = Recordings.proxies(name).get(label);
@@ -40,16 +43,35 @@ class RecordingsTest {
                     .as("%s", actual.problems())
                     .isEmpty();
             for (ResourceType type : List.of(ResourceType.CLUSTER, ResourceType.LISTENER, ResourceType.ROUTE)) {
-                assertSame(label + " " + type, actual.lines(type), ProxyResources.recordedLines(recorded, type));
+                // Envoy rejected the only listener of this recording.
+                if (type != ResourceType.LISTENER || !name.equals("jwt-cache-duration")) {
+                    assertSame(
+                            label + " " + type,
+                            withoutFixes(name, actual.lines(type)),
+                            withoutFixes(name, ProxyResources.recordedLines(recorded, type)));
+                }
             }
             assertSameEndpoints(label, actual, recorded);
         });
     }
 
+    private static ExposedChecks checks() {
+        int port = Recordings.port("web.app");
+        return new ExposedChecks(
+                List.of(
+                        new ExposePath(Recordings.port("expose.0"), "/status", port, "http", true),
+                        new ExposePath(
+                                Recordings.port("expose.1"), "/grpc.health.v1.Health/Check", port, "http2", true)),
+                "127.0.0.1");
+    }
+
+    private static Map<String, List<String>> withoutFixes(String scenario, Map<String, List<String>> resources) {
+        resources.values().forEach(lines -> lines.removeIf(line -> line.matches(FIXES.getOrDefault(scenario, ""))));
+        return resources;
+    }
+
     private static void assertSame(
             String subject, Map<String, List<String>> actual, Map<String, List<String>> expected) {
-        actual.keySet().removeIf(INBOUND.asMatchPredicate());
-        expected.keySet().removeIf(INBOUND.asMatchPredicate());
         assertThat(actual.keySet()).as(subject).containsExactlyElementsOf(expected.keySet());
         expected.forEach((name, lines) ->
                 assertThat(actual.get(name)).as("%s %s", subject, name).containsExactlyInAnyOrderElementsOf(lines));

@@ -1,0 +1,91 @@
+package dev.praetor.envoy.inbound;
+
+import dev.praetor.envoy.common.BoundListener;
+import dev.praetor.envoy.common.FixedResource;
+import dev.praetor.envoy.common.ListenerOptions;
+import dev.praetor.envoy.common.Lists;
+import dev.praetor.envoy.common.MeshTls;
+import dev.praetor.envoy.common.ProxySettings;
+import dev.praetor.envoy.input.Input;
+import dev.praetor.envoy.input.Proxy;
+import dev.praetor.envoy.rbac.JwksClusters;
+import dev.praetor.envoy.resource.Manifest;
+import dev.praetor.envoy.resource.Reader;
+import dev.praetor.envoy.resource.ResourceKey;
+import dev.praetor.envoy.resource.ResourceType;
+import dev.praetor.model.config.Protocols;
+import java.util.List;
+import java.util.Set;
+
+/** Adds a sidecar's inbound resources to its manifest. */
+public final class Inbound {
+    static final String DIRECTION = "INBOUND";
+    private static final String ESCAPE_HATCH = "envoy_public_listener_json";
+
+    private Inbound() {}
+
+    public static void add(
+            Manifest.Builder manifest,
+            Reader reader,
+            String node,
+            Proxy proxy,
+            ProxySettings settings,
+            ListenerOptions options) {
+        String host = bindAddress(proxy, settings);
+        manifest.attempt(
+                "public listener",
+                Set.of(ResourceType.LISTENER),
+                () -> manifest.add(publicListener(proxy, host, settings, options)));
+        if (Protocols.isHttp(settings.protocol())) {
+            manifest.attempt(
+                    "JWT providers",
+                    Set.of(ResourceType.CLUSTER),
+                    () -> manifest.addAll(reader.get(new JwksClusters())));
+        }
+        ExposedPaths exposed = new ExposedPaths(proxy, host, settings, options);
+        Lists.orEmpty(proxy.config().expose().paths()).forEach(path -> exposed.add(manifest, path, List.of()));
+        if (proxy.config().expose().checks()) {
+            manifest.attempt(
+                    "exposed checks",
+                    Set.of(ResourceType.CLUSTER, ResourceType.LISTENER),
+                    () -> exposed.addChecks(manifest, reader.get(new Input.Checks(node, proxy.id()))));
+        }
+    }
+
+    private static String bindAddress(Proxy proxy, ProxySettings settings) {
+        if (!settings.bindAddress().isEmpty()) {
+            return settings.bindAddress();
+        }
+        return proxy.address().isEmpty() ? "0.0.0.0" : proxy.address();
+    }
+
+    private static ResourceKey publicListener(
+            Proxy proxy, String host, ProxySettings settings, ListenerOptions options) {
+        InboundSecurity security = new InboundSecurity(
+                new MeshTls(proxy.service(), settings.sds()), settings.protocol(), settings.denyAtHandshake());
+        if (!settings.publicListenerJson().isEmpty()) {
+            return new CustomPublicListener(
+                    FixedResource.parse(ResourceType.LISTENER, ESCAPE_HATCH, settings.publicListenerJson())
+                            .message(),
+                    security);
+        }
+        int port = settings.bindPort() == 0 ? proxy.port() : settings.bindPort();
+        PublicListener body = new PublicListener(
+                security,
+                options,
+                settings.localRequestTimeout(),
+                settings.localIdleTimeout(),
+                settings.maxInboundConnections(),
+                settings.balanceInboundConnections(),
+                plaintextPort(proxy, port));
+        return BoundListener.onPort(PublicListener.NAME, host, port, body);
+    }
+
+    /** The listener's own port is never permissive, because mesh traffic would then bypass intentions. */
+    private static int plaintextPort(Proxy proxy, int listenerPort) {
+        int port = proxy.config().localServicePort();
+        boolean permissive =
+                proxy.transparent() && proxy.config().mutualTlsMode().equals("permissive");
+        return permissive && port != listenerPort ? port : 0;
+    }
+}

@@ -1,0 +1,57 @@
+package dev.praetor.envoy.rbac;
+
+import dev.praetor.envoy.common.Lists;
+import dev.praetor.envoy.type.Message;
+import dev.praetor.model.config.intention.IntentionHTTPHeaderPermission;
+import dev.praetor.model.config.intention.IntentionHTTPPermission;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the HTTP criteria of an intention's permission. */
+final class RequestMatchers {
+    private RequestMatchers() {}
+
+    static Message of(@Nullable IntentionHTTPPermission http) {
+        if (http == null) {
+            return Logic.ALWAYS;
+        }
+        List<Message> criteria = new ArrayList<>();
+        if (!http.pathExact().isEmpty()) {
+            criteria.add(Message.of("url_path.path.exact", http.pathExact()));
+        } else if (!http.pathPrefix().isEmpty()) {
+            criteria.add(Message.of("url_path.path.prefix", http.pathPrefix()));
+        } else if (!http.pathRegex().isEmpty()) {
+            criteria.add(Message.of("url_path.path.safe_regex.regex", http.pathRegex()));
+        }
+        for (IntentionHTTPHeaderPermission header : Lists.orEmpty(http.header())) {
+            criteria.add(Message.of(
+                    "header", value(header).with("name", header.name()).with("invert_match", header.invert())));
+        }
+        List<String> methods = Lists.orEmpty(http.methods());
+        if (!methods.isEmpty()) {
+            criteria.add(Message.of("header.name", ":method")
+                    .with("header.string_match.safe_regex.regex", String.join("|", methods)));
+        }
+        return Logic.PERMISSIONS.allOf(criteria);
+    }
+
+    /** Validation allows exactly one criterion, so a header without a pattern is tested for presence. */
+    private static Message value(IntentionHTTPHeaderPermission header) {
+        if (!header.regex().isEmpty()) {
+            return Message.of("string_match.safe_regex.regex", header.regex());
+        }
+        return Stream.of(
+                        Map.entry("exact", header.exact()),
+                        Map.entry("prefix", header.prefix()),
+                        Map.entry("suffix", header.suffix()),
+                        Map.entry("contains", header.contains()))
+                .filter(pattern -> !pattern.getValue().isEmpty())
+                .findFirst()
+                .map(pattern -> Message.of("string_match." + pattern.getKey(), pattern.getValue())
+                        .with("string_match.ignore_case", header.ignoreCase()))
+                .orElseGet(() -> Message.of("present_match", true));
+    }
+}

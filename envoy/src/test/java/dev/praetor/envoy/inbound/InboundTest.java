@@ -1,0 +1,88 @@
+package dev.praetor.envoy.inbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.praetor.envoy.common.ListenerOptions;
+import dev.praetor.envoy.input.Input;
+import dev.praetor.envoy.resource.ResourceType;
+import dev.praetor.envoy.testing.ProxyResources;
+import dev.praetor.envoy.testing.Recordings;
+import dev.praetor.envoy.testing.Scenario;
+import dev.praetor.envoy.type.Message;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class InboundTest {
+    private static final String PROXY = "web-sidecar-proxy";
+
+    private static Scenario web(String proxyFields) {
+        return Scenario.ofSteps("""
+            {"service": {"Name": "web", "Port": 80, "Connect": {"SidecarService": {"Port": 21000, "Proxy": {%s}}}}}
+            """.formatted(proxyFields));
+    }
+
+    @Test
+    void publicListenerWaitsForCertificatesAndIntentions() {
+        List<Input<?>> inputs = List.of(
+                new Input.Roots(), new Input.Leaf("web"), new Input.Intentions("web"), new Input.DefaultAllow());
+        for (Input<?> input : inputs) {
+            for (Scenario scenario : List.of(web(""), Scenario.load("own-public-listener"))) {
+                ProxyResources proxy = new ProxyResources(scenario.override(input, () -> null), PROXY);
+                assertThatThrownBy(() -> proxy.resource(ResourceType.LISTENER, ""))
+                        .hasMessage("waiting for the " + input.describe());
+            }
+        }
+    }
+
+    @Test
+    void escapeHatchCannotOptOutOfMutualTlsOrIntentions() {
+        String listener = """
+            {"name": "own", "filterChains": [{"filters": [{"name": "m", "typedConfig": {"@type": "type.googleapis.com/%s"}}],
+              "transportSocket": {"name": "raw"}}], "defaultFilterChain": {"filters": [{"name": "echo"}]}}
+            """.formatted(ListenerOptions.HTTP_MANAGER);
+        Scenario scenario = web(
+                "\"Config\": " + Recordings.json(Map.of("protocol", "http", "envoy_public_listener_json", listener)));
+        Message tree = new ProxyResources(scenario, PROXY).tree(ResourceType.LISTENER, "own");
+        Message http = tree.messages("filter_chains").getFirst();
+        Message fallback = tree.message("default_filter_chain");
+        assertThat(List.of(http, fallback))
+                .allMatch(chain -> chain.get("transport_socket.typed_config.require_client_certificate") != null);
+        assertThat(http.messages("filters").getFirst().messages("typed_config.http_filters"))
+                .extracting(filter -> filter.string("name"))
+                .containsExactly("envoy.filters.http.rbac");
+        assertThat(fallback.messages("filters"))
+                .extracting(filter -> filter.string("name"))
+                .containsExactly("envoy.filters.network.rbac", "echo");
+    }
+
+    @Test
+    void pathOnAnotherPortGetsItsOwnCluster() {
+        ProxyResources proxy = new ProxyResources(web("""
+            "Expose": {"Paths": [{"Path": "/m", "LocalPathPort": 81, "ListenerPort": 9000, "Protocol": "http2"}]}
+            """), PROXY);
+        assertThat(proxy.tree(ResourceType.LISTENER, "exposed_path_m:0.0.0.0:9000")
+                        .toString())
+                .contains("cluster=exposed_cluster_81");
+        assertThat(proxy.tree(ResourceType.CLUSTER, "exposed_cluster_81").toString())
+                .contains("port_value=81", "http2_protocol_options");
+    }
+
+    @Test
+    void jwksTimesKeepTheirUnits() {
+        ProxyResources proxy = new ProxyResources(Scenario.load("jwt-cache-duration"), "backend-sidecar-proxy");
+        assertThat(proxy.tree(ResourceType.LISTENER, "public_listener").toString())
+                .contains("cache_duration=PT1M", "timeout=PT0.5S");
+    }
+
+    @Test
+    void denyAtHandshakeRestrictsClientCertificates() {
+        Scenario scenario = web("\"Config\": {\"praetor_deny_at_handshake\": true}")
+                .override(new Input.DefaultAllow(), () -> false);
+        assertThat(new ProxyResources(scenario, PROXY)
+                        .tree(ResourceType.LISTENER, "public_listener")
+                        .toString())
+                .contains("match_typed_subject_alt_names");
+    }
+}

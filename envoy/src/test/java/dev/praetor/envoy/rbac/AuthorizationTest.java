@@ -1,0 +1,299 @@
+package dev.praetor.envoy.rbac;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.envoy.common.Lists;
+import dev.praetor.envoy.input.IntentionRule;
+import dev.praetor.envoy.testing.Recordings;
+import dev.praetor.envoy.type.Message;
+import dev.praetor.model.config.EntryReader;
+import dev.praetor.model.config.intention.IntentionHTTPHeaderPermission;
+import dev.praetor.model.config.intention.IntentionHTTPPermission;
+import dev.praetor.model.config.intention.IntentionJWTClaimVerification;
+import dev.praetor.model.config.intention.IntentionJWTProvider;
+import dev.praetor.model.config.intention.IntentionJWTRequirement;
+import dev.praetor.model.config.intention.IntentionPermission;
+import dev.praetor.model.config.intention.JWTProviderConfigEntry;
+import dev.praetor.model.connect.SpiffeId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Evaluates the generated filters as Envoy does, and compares each decision with the documented intention model. */
+class AuthorizationTest {
+    private static final String DOMAIN = Recordings.TRUST_DOMAIN;
+    private static final List<String> CLIENTS = List.of("web", "web2", "a.b", "axb", "c+ (d)|web", "api");
+    private static final List<String> PATHS = List.of("/", "/a", "/a/b", "/b");
+    private static final List<String> VALUES = List.of("x", "X", "xy", "yx");
+    private static final List<String> METHODS = List.of("GET", "POST", "PUT");
+    private static final JwtProviders PROVIDERS =
+            new JwtProviders(Map.of("one", provider("one", "issuer"), "two", provider("two", "")));
+
+    /** A request whose verified tokens are given as a role for each provider. */
+    private record Request(String client, String path, Map<String, String> headers, Map<String, String> roles) {}
+
+    private final Random random = new Random(26);
+
+    @Test
+    void filtersDecideAsTheIntentionsDo() {
+        int allowed = 0;
+        for (int round = 0; round < 1500; round++) {
+            List<IntentionRule> rules = intentions();
+            boolean defaultAllow = random.nextBoolean();
+            Authorization authorization = new Authorization(rules, defaultAllow, DOMAIN, PROVIDERS);
+            Message tcp = rules(authorization.networkFilter());
+            Message http = rules(authorization.httpFilters().getLast());
+            List<Message> handshake = authorization.possibleClients();
+            for (int i = 0; i < 20; i++) {
+                Request request = request();
+                Optional<IntentionRule> rule = rules.stream()
+                        .filter(r -> r.sourcePeer().isEmpty()
+                                && List.of("*", request.client()).contains(r.source()))
+                        .findFirst();
+                boolean expected =
+                        rule.map(r -> allows(r, request, defaultAllow)).orElse(defaultAllow);
+                boolean expectedTcp = rule.map(r -> r.action().equals("allow") && r.jwt() == null)
+                        .orElse(defaultAllow);
+                boolean connects =
+                        handshake.isEmpty() || handshake.stream().anyMatch(m -> matches(m, spiffeId(request)));
+                assertThat(List.of(decide(http, request), decide(tcp, request), connects || !expected))
+                        .as(() -> request + " with default allow " + defaultAllow + " and " + rules)
+                        .isEqualTo(List.of(expected, expectedTcp, true));
+                allowed += expected ? 1 : 0;
+            }
+        }
+        assertThat(allowed).isBetween(6_000, 24_000);
+    }
+
+    @Test
+    void handshakeRejectsClientsThatNoIntentionAllows() {
+        IntentionRule web = new IntentionRule("web", "", "db", "allow", List.of(), null, 9);
+        IntentionRule api = new IntentionRule("api", "", "db", "deny", List.of(), null, 9);
+        String id = spiffeId(new Request("api", "/", Map.of(), Map.of()));
+        for (List<IntentionRule> rules : List.of(List.of(api, web), List.<IntentionRule>of())) {
+            assertThat(new Authorization(rules, false, DOMAIN, PROVIDERS).possibleClients())
+                    .isNotEmpty()
+                    .noneMatch(matcher -> matches(matcher, id));
+        }
+    }
+
+    // The intention model.
+
+    private static boolean allows(IntentionRule rule, Request request, boolean defaultAllow) {
+        if (!hasToken(rule.jwt(), request)) {
+            return false;
+        }
+        if (rule.permissions().isEmpty()) {
+            return rule.action().equals("allow");
+        }
+        return rule.permissions().stream()
+                .filter(permission -> applies(permission.http(), request))
+                .findFirst()
+                .map(permission -> permission.action().equals("allow") && hasToken(permission.jwt(), request))
+                .orElse(defaultAllow);
+    }
+
+    private static boolean hasToken(IntentionJWTRequirement jwt, Request request) {
+        return jwt == null
+                || jwt.providers().stream()
+                        .anyMatch(provider -> request.roles().containsKey(provider.name())
+                                && provider.verifyClaims().stream()
+                                        .allMatch(claim -> claim.value()
+                                                .equals(request.roles().get(provider.name()))));
+    }
+
+    private static boolean applies(IntentionHTTPPermission http, Request request) {
+        return (http.pathExact().isEmpty() || request.path().equals(http.pathExact()))
+                && request.path().startsWith(http.pathPrefix())
+                && (http.pathRegex().isEmpty() || request.path().matches(http.pathRegex()))
+                && (http.methods().isEmpty()
+                        || http.methods().contains(request.headers().get(":method")))
+                && http.header().stream()
+                        .allMatch(header -> applies(header, request.headers().get(header.name())));
+    }
+
+    private static boolean applies(IntentionHTTPHeaderPermission header, String value) {
+        if (header.present() || value == null) {
+            return header.present() && (value != null) != header.invert();
+        }
+        String text = header.ignoreCase() ? value.toLowerCase(Locale.ROOT) : value;
+        boolean matches = (header.exact().isEmpty() || text.equals(header.exact()))
+                && text.startsWith(header.prefix())
+                && text.endsWith(header.suffix())
+                && text.contains(header.contains())
+                && (header.regex().isEmpty() || value.matches(header.regex()));
+        return matches != header.invert();
+    }
+
+    // Envoy's RBAC engine.
+
+    private static Message rules(Message filter) {
+        return filter.message("typed_config.rules")
+                .encode("envoy.config.rbac.v3.RBAC")
+                .decode();
+    }
+
+    private static boolean decide(Message rbac, Request request) {
+        boolean matched = Recordings.object(rbac.get("policies")).values().stream()
+                .map(Message.class::cast)
+                .anyMatch(policy -> anyHolds(policy.messages("principals"), request)
+                        && anyHolds(policy.messages("permissions"), request));
+        return matched != rbac.string("action").equals("DENY");
+    }
+
+    private static boolean anyHolds(List<Message> rules, Request request) {
+        return rules.stream().anyMatch(rule -> holds(rule, request));
+    }
+
+    private static boolean holds(Message rule, Request request) {
+        String kind = rule.fields().keySet().iterator().next();
+        if (kind.equals("any")) {
+            return true;
+        }
+        Message body = rule.message(kind);
+        String operands = kind.endsWith("ids") ? "ids" : "rules";
+        return switch (kind) {
+            case "and_ids", "and_rules" -> body.messages(operands).stream().allMatch(r -> holds(r, request));
+            case "or_ids", "or_rules" -> anyHolds(body.messages(operands), request);
+            case "not_id", "not_rule" -> !holds(body, request);
+            case "authenticated" -> matches(body.message("principal_name"), spiffeId(request));
+            case "url_path" -> matches(body.message("path"), request.path());
+            case "header" -> headerMatches(body, request.headers().get(body.string("name")));
+            case "metadata" -> metadataMatches(body, request);
+            default -> throw new AssertionError(rule);
+        };
+    }
+
+    private static boolean headerMatches(Message matcher, String value) {
+        boolean invert = matcher.get("invert_match") != null;
+        return matcher.get("present_match") != null
+                ? (value != null) != invert
+                : value != null && matches(matcher.message("string_match"), value) != invert;
+    }
+
+    private static boolean metadataMatches(Message matcher, Request request) {
+        Map<String, String> metadata = new HashMap<>();
+        request.roles().forEach((provider, role) -> {
+            metadata.put("jwt_payload_" + provider, "");
+            metadata.put("jwt_payload_" + provider + "/iss", "issuer");
+            metadata.put("jwt_payload_" + provider + "/perms/role", role);
+        });
+        String value = metadata.get(
+                matcher.messages("path").stream().map(key -> key.string("key")).collect(Collectors.joining("/")));
+        return value != null
+                && (matcher.get("value.present_match") != null
+                        || matches(matcher.message("value.string_match"), value));
+    }
+
+    private static boolean matches(Message matcher, String value) {
+        if (matcher.get("safe_regex") != null) {
+            return value.matches(matcher.string("safe_regex.regex"));
+        }
+        String text = matcher.get("ignore_case") == null ? value : value.toLowerCase(Locale.ROOT);
+        return (matcher.get("exact") == null || text.equals(matcher.string("exact")))
+                && text.startsWith(matcher.string("prefix"))
+                && text.endsWith(matcher.string("suffix"))
+                && text.contains(matcher.string("contains"));
+    }
+
+    private static String spiffeId(Request request) {
+        return new SpiffeId.Service(DOMAIN, "dc2", request.client()).uri();
+    }
+
+    // Generators.
+
+    private List<IntentionRule> intentions() {
+        List<IntentionRule> rules = new ArrayList<>();
+        for (String destination : List.of("db", "*")) {
+            IntentionJWTRequirement jwt = jwt();
+            for (String source : Lists.concat(CLIENTS, List.of("*"))) {
+                for (String peer : List.of("peer", "")) {
+                    if (random.nextInt(3) == 0) {
+                        List<IntentionPermission> permissions =
+                                destination.equals("*") ? List.of() : some(3, this::permission);
+                        rules.add(new IntentionRule(
+                                source, peer, destination, permissions.isEmpty() ? action() : "", permissions, jwt, 0));
+                    }
+                }
+            }
+        }
+        return rules;
+    }
+
+    private IntentionPermission permission() {
+        int path = random.nextInt(4);
+        IntentionHTTPPermission http = new IntentionHTTPPermission(
+                path == 0 ? pick(PATHS) : "",
+                path == 1 ? pick(PATHS) : "",
+                path == 2 ? "/[ab]" : "",
+                some(1, this::header),
+                some(2, () -> pick(METHODS)));
+        return new IntentionPermission(action(), http, jwt());
+    }
+
+    private IntentionHTTPHeaderPermission header() {
+        int kind = random.nextInt(6);
+        List<String> patterns =
+                IntStream.range(0, 5).mapToObj(i -> i == kind ? "x" : "").toList();
+        return new IntentionHTTPHeaderPermission(
+                "h",
+                kind == 5,
+                patterns.get(0),
+                patterns.get(1),
+                patterns.get(2),
+                patterns.get(3),
+                patterns.get(4),
+                random.nextBoolean(),
+                kind < 4 && random.nextBoolean());
+    }
+
+    private IntentionJWTRequirement jwt() {
+        List<IntentionJWTProvider> providers = some(
+                2,
+                () -> new IntentionJWTProvider(
+                        pick(List.of("one", "two", "deleted")),
+                        some(1, () -> new IntentionJWTClaimVerification(List.of("perms", "role"), "admin"))));
+        return providers.isEmpty() || random.nextBoolean() ? null : new IntentionJWTRequirement(providers);
+    }
+
+    private Request request() {
+        Map<String, String> headers = new HashMap<>(Map.of(":method", pick(METHODS)));
+        some(1, () -> pick(VALUES)).forEach(value -> headers.put("h", value));
+        Map<String, String> roles = new HashMap<>();
+        some(3, () -> pick(List.of("one", "two"))).forEach(name -> roles.put(name, pick(List.of("admin", "guest"))));
+        return new Request(pick(CLIENTS), pick(PATHS), headers, roles);
+    }
+
+    private String action() {
+        return pick(List.of("allow", "deny"));
+    }
+
+    private <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    private <T> List<T> some(int max, Supplier<T> element) {
+        return Stream.generate(element).limit(random.nextInt(max + 1)).toList();
+    }
+
+    private static JWTProviderConfigEntry provider(String name, String issuer) {
+        return (JWTProviderConfigEntry) EntryReader.read(Map.of(
+                "Kind",
+                "jwt-provider",
+                "Name",
+                name,
+                "Issuer",
+                issuer,
+                "JSONWebKeySet",
+                Map.of("Local", Map.of("Filename", "keys.json"))));
+    }
+}
