@@ -10,7 +10,6 @@ import dev.praetor.envoy.resource.Manifest;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.type.Message;
-import dev.praetor.model.config.intention.JSONWebKeySet;
 import dev.praetor.model.config.intention.JWKSCluster;
 import dev.praetor.model.config.intention.JWKSTLSCertProviderInstance;
 import dev.praetor.model.config.intention.JWKSTLSCertTrustedCA;
@@ -32,7 +31,9 @@ public record JwksClusters() implements Derived<Manifest> {
     public Manifest compute(Reader reader) {
         Manifest.Builder manifest = new Manifest.Builder();
         JwtProviders.read(reader).byName().forEach((provider, entry) -> {
-            if (entry.jsonWebKeySet() instanceof JSONWebKeySet keys && keys.remote() instanceof RemoteJWKS remote) {
+            RemoteJWKS remote =
+                    entry.jsonWebKeySet() == null ? null : entry.jsonWebKeySet().remote();
+            if (remote != null) {
                 manifest.attempt(
                         "JWT provider " + GoQuote.quote(provider),
                         Set.of(),
@@ -66,9 +67,8 @@ public record JwksClusters() implements Derived<Manifest> {
                             "ca_certificate_provider_instance.instance_name", instance.isEmpty() ? "default" : instance)
                     .with("ca_certificate_provider_instance.certificate_name", certificate);
         }
-        return certificates.trustedCa() instanceof JWKSTLSCertTrustedCA ca
-                ? Message.of("trusted_ca", dataSource(ca))
-                : Message.EMPTY;
+        JWKSTLSCertTrustedCA ca = certificates.trustedCa();
+        return ca != null ? Message.of("trusted_ca", dataSource(ca)) : Message.EMPTY;
     }
 
     private static Message dataSource(JWKSTLSCertTrustedCA ca) {
@@ -78,7 +78,8 @@ public record JwksClusters() implements Derived<Manifest> {
         if (!ca.environmentVariable().isEmpty()) {
             return Message.of("environment_variable", ca.environmentVariable());
         }
-        return ca.inlineBytes() instanceof Bytes bytes && !bytes.isEmpty()
+        Bytes bytes = ca.inlineBytes();
+        return bytes != null && !bytes.isEmpty()
                 ? Message.of("inline_bytes", Base64.getEncoder().encodeToString(bytes.array()))
                 : Message.of("inline_string", ca.inlineString());
     }

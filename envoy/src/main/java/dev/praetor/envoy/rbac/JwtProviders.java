@@ -16,9 +16,7 @@ import dev.praetor.model.config.intention.JSONWebKeySet;
 import dev.praetor.model.config.intention.JWKSRetryPolicy;
 import dev.praetor.model.config.intention.JWTForwardingConfig;
 import dev.praetor.model.config.intention.JWTLocation;
-import dev.praetor.model.config.intention.JWTLocationCookie;
 import dev.praetor.model.config.intention.JWTLocationHeader;
-import dev.praetor.model.config.intention.JWTLocationQueryParam;
 import dev.praetor.model.config.intention.JWTProviderConfigEntry;
 import dev.praetor.model.config.intention.LocalJWKS;
 import dev.praetor.model.config.intention.RemoteJWKS;
@@ -157,13 +155,14 @@ record JwtProviders(Map<String, JWTProviderConfigEntry> byName) {
         List<String> cookies = new ArrayList<>();
         boolean forward = false;
         for (JWTLocation location : locations) {
-            if (location.header() instanceof JWTLocationHeader header) {
+            JWTLocationHeader header = location.header();
+            if (header != null) {
                 headers.add(Message.of("name", header.name()).with("value_prefix", header.valuePrefix()));
                 forward |= header.forward();
-            } else if (location.queryParam() instanceof JWTLocationQueryParam parameter) {
-                parameters.add(parameter.name());
-            } else if (location.cookie() instanceof JWTLocationCookie cookie) {
-                cookies.add(cookie.name());
+            } else if (location.queryParam() != null) {
+                parameters.add(location.queryParam().name());
+            } else if (location.cookie() != null) {
+                cookies.add(location.cookie().name());
             }
         }
         return Message.of("from_headers", headers)
@@ -174,10 +173,11 @@ record JwtProviders(Map<String, JWTProviderConfigEntry> byName) {
 
     private static Message keySet(JWTProviderConfigEntry entry) {
         JSONWebKeySet keys = entry.jsonWebKeySet();
-        if (keys != null && keys.remote() instanceof RemoteJWKS remote) {
-            return Message.of("remote_jwks", remoteKeySet(entry.name(), remote));
+        if (keys != null && keys.remote() != null) {
+            return Message.of("remote_jwks", remoteKeySet(entry.name(), keys.remote()));
         }
-        if (keys == null || !(keys.local() instanceof LocalJWKS local)) {
+        LocalJWKS local = keys == null ? null : keys.local();
+        if (local == null) {
             throw UnavailableException.failed("JWT provider " + GoQuote.quote(entry.name()) + " has no JSONWebKeySet");
         }
         if (!local.filename().isEmpty()) {
@@ -199,7 +199,8 @@ record JwtProviders(Map<String, JWTProviderConfigEntry> byName) {
                 .with("http_uri.timeout", Duration.ofMillis(Math.max(0, remote.requestTimeoutMs())))
                 .with("async_fetch.fast_listener", remote.fetchAsynchronously())
                 .withIf(remote.cacheDuration().isPositive(), "cache_duration", remote.cacheDuration());
-        if (remote.retryPolicy() instanceof JWKSRetryPolicy retries) {
+        JWKSRetryPolicy retries = remote.retryPolicy();
+        if (retries != null) {
             keys = keys.with("retry_policy.num_retries", Math.max(0, retries.numRetries()));
             if (retries.retryPolicyBackOff() instanceof RetryPolicyBackOff(Duration base, Duration max)
                     && base.isPositive()) {
