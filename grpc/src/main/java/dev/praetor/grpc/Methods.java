@@ -52,11 +52,11 @@ public final class Methods {
             return put(name, new SingleRequest(handler, maxRequestBytes));
         }
 
-        public Builder add(String name, BidiStreamHandler handler) {
-            return add(name, DEFAULT_MAX_REQUEST_BYTES, handler);
+        public Builder addBidi(String name, BidiStreamHandler handler) {
+            return addBidi(name, DEFAULT_MAX_REQUEST_BYTES, handler);
         }
 
-        public Builder add(String name, int maxRequestBytes, BidiStreamHandler handler) {
+        public Builder addBidi(String name, int maxRequestBytes, BidiStreamHandler handler) {
             return put(name, new BidiStream(handler, maxRequestBytes));
         }
 

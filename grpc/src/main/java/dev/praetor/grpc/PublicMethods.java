@@ -33,17 +33,32 @@ public final class PublicMethods {
     public static final String LOGIN = "hashicorp.consul.acl.ACLService/Login";
     public static final String LOGOUT = "hashicorp.consul.acl.ACLService/Logout";
 
+    public static final String DATAPLANE_FEATURES =
+            "hashicorp.consul.dataplane.DataplaneService/GetSupportedDataplaneFeatures";
+    public static final String DATAPLANE_BOOTSTRAP =
+            "hashicorp.consul.dataplane.DataplaneService/GetEnvoyBootstrapParams";
+
     private static final String TRANSFER_LEADER = "hashicorp.consul.internal.operator.OperatorService/TransferLeader";
     private static final String HEALTH = "grpc.health.v1.Health";
 
     private static final List<String> MESH_SERVICES = List.of(
-            "envoy.service.discovery.v3.AggregatedDiscoveryService",
             "hashicorp.consul.connectca.ConnectCAService",
-            "hashicorp.consul.dataplane.DataplaneService",
             "hashicorp.consul.internal.peerstream.PeerStreamService",
             "hashicorp.consul.resource.ResourceService");
 
     private PublicMethods() {}
+
+    /** Adds the services of a higher module. */
+    @FunctionalInterface
+    public interface Extension {
+
+        /**
+         * Adds methods, and returns the services that reflection describes.
+         *
+         * @param limited wraps a method with the limits for its name
+         */
+        List<Service> addTo(Methods.Builder methods, BiFunction<String, Method, Method> limited);
+    }
 
     /**
      * Returns the methods of a server.
@@ -53,17 +68,21 @@ public final class PublicMethods {
      * @param limited wraps a method with the limits for its name
      */
     public static Methods ofServer(
-            ServerNode node, Router router, Method dns, BiFunction<String, Method, Method> limited) {
+            ServerNode node,
+            Router router,
+            Method dns,
+            BiFunction<String, Method, Method> limited,
+            Extension... extensions) {
         Methods.Builder methods = new Methods.Builder()
                 .add(
                         WATCH_SERVERS,
                         limited.apply(WATCH_SERVERS, new WatchServers(ReadyServers.of(node), node.admission())));
-        return common(methods, List.of(DiscoveryProto.SERVICE), router, dns, limited);
+        return common(methods, List.of(DiscoveryProto.SERVICE), router, dns, limited, extensions);
     }
 
     /** Returns the methods of a client agent. Server discovery is available only on servers. */
-    public static Methods ofClient(Router router, Method dns) {
-        return common(new Methods.Builder(), List.of(), router, dns, (_, method) -> method);
+    public static Methods ofClient(Router router, Method dns, Extension... extensions) {
+        return common(new Methods.Builder(), List.of(), router, dns, (_, method) -> method, extensions);
     }
 
     /** Adds the methods that are also served on the server port. */
@@ -79,15 +98,19 @@ public final class PublicMethods {
             List<Service> added,
             Router router,
             Method dns,
-            BiFunction<String, Method, Method> limited) {
+            BiFunction<String, Method, Method> limited,
+            Extension... extensions) {
         addToEach(methods, router, limited).add(DNS_QUERY, limited.apply(DNS_QUERY, dns));
+        List<Service> services = new ArrayList<>(added);
+        for (Extension extension : extensions) {
+            services.addAll(extension.addTo(methods, limited));
+        }
         Set<String> healthy = Set.copyOf(methods.services());
         methods.add(HEALTH + "/Check", new Health(healthy, false)).add(HEALTH + "/Watch", new Health(healthy, true));
-        List<Service> services = new ArrayList<>(added);
         services.addAll(List.of(AclProto.SERVICE, OperatorProto.SERVICE, DnsProto.SERVICE, HealthProto.SERVICE));
         Reflection.addTo(methods, services);
-        MESH_SERVICES.forEach(name -> methods.disable(
-                name, new Status(Code.UNIMPLEMENTED, name + " is not served yet: there is no service mesh")));
+        MESH_SERVICES.forEach(
+                name -> methods.disable(name, new Status(Code.UNIMPLEMENTED, name + " is not supported")));
         return methods.build();
     }
 }

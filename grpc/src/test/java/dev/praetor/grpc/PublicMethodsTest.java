@@ -164,11 +164,11 @@ final class PublicMethodsTest {
     }
 
     @Test
-    void meshServicesAreUnimplemented() {
+    void unsupportedServicesSaySo() {
         assertFails(
-                "hashicorp.consul.dataplane.DataplaneService/GetSupportedDataplaneFeatures",
+                "hashicorp.consul.resource.ResourceService/Read",
                 new MessageWriter(),
                 "UNIMPLEMENTED",
-                "hashicorp.consul.dataplane.DataplaneService is not served yet: there is no service mesh");
+                "hashicorp.consul.resource.ResourceService is not supported");
     }
 }

@@ -21,6 +21,8 @@ public record LimitedMethod(Method method, String name, RateClass rateClass, Rpc
             ServerMethods.SUBSCRIBE, RateClass.READ,
             PublicMethods.DNS_QUERY, RateClass.READ,
             PublicMethods.WATCH_SERVERS, RateClass.READ,
+            PublicMethods.DATAPLANE_FEATURES, RateClass.READ,
+            PublicMethods.DATAPLANE_BOOTSTRAP, RateClass.READ,
             PublicMethods.LOGIN, RateClass.WRITE,
             PublicMethods.LOGOUT, RateClass.WRITE);
 

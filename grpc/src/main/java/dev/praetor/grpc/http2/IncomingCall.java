@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** The server side of a call. Its state is confined to the connection's event loop. */
 final class IncomingCall implements Responder {
 
-    /** The maximum number of response parts queued for a streaming client. */
-    static final int MAX_UNSENT_PARTS = 64;
+    /** The maximum number of responses queued for a streaming client. */
+    static final int MAX_UNSENT_RESPONSES = 64;
 
     /** The estimated size in bytes of a call with an empty request, including the state of a subscription. */
     private static final int EMPTY_CALL_BYTES = 2560;
@@ -34,6 +34,9 @@ final class IncomingCall implements Responder {
 
     /** The number of response parts that the connection has not written yet. */
     private int unsentParts;
+
+    /** Distinguishes many unread responses from one large response. */
+    private int responsesSinceDrained;
 
     private long headerBytes;
     private long charged;
@@ -154,7 +157,7 @@ final class IncomingCall implements Responder {
 
     /** Returns whether the client keeps sending requests without reading the responses. */
     boolean isOverrun() {
-        return unsentParts > MAX_UNSENT_PARTS;
+        return unsentParts > MAX_UNSENT_RESPONSES && responsesSinceDrained > MAX_UNSENT_RESPONSES;
     }
 
     /** Records that the request is complete. */
@@ -208,7 +211,9 @@ final class IncomingCall implements Responder {
         }
         if (unsentParts == 0) {
             startWaiting();
+            responsesSinceDrained = 0;
         }
+        responsesSinceDrained++;
         unsentParts += parts;
         connection.write(stream, messages, this);
     }

@@ -186,7 +186,7 @@ final class ServerConnection extends Http2EventAdapter {
         }
         call.receive(new PendingRequest(method, headers), headers.timeoutNanos());
         if (method instanceof Methods.BidiStream bidi) {
-            call.streamTo(bidi.handler().begin(call));
+            call.streamTo(bidi.handler().begin(new Request(new byte[0], headers.metadata(), origin), call));
             call.messageReceived();
         }
     }
@@ -252,7 +252,7 @@ final class ServerConnection extends Http2EventAdapter {
             if (call.isOverrun()) {
                 return new Status(
                         Code.RESOURCE_EXHAUSTED,
-                        "more than " + IncomingCall.MAX_UNSENT_PARTS + " responses are waiting to be read");
+                        "more than " + IncomingCall.MAX_UNSENT_RESPONSES + " responses are waiting to be read");
             }
         }
         if (!buffer.isEmpty()) {

@@ -33,11 +33,11 @@ public final class Reflection implements BidiStreamHandler {
         List<Service> versions = List.of(ReflectionProto.V1.service, ReflectionProto.V1_ALPHA.service);
         Reflection reflection = new Reflection(
                 Stream.concat(services.stream(), versions.stream()).toList());
-        versions.forEach(version -> methods.add(version.fullName() + "/ServerReflectionInfo", reflection));
+        versions.forEach(version -> methods.addBidi(version.fullName() + "/ServerReflectionInfo", reflection));
     }
 
     @Override
-    public Consumer<byte[]> begin(Responder responder) {
+    public Consumer<byte[]> begin(dev.praetor.grpc.Request opening, Responder responder) {
         ReflectionProto proto = ReflectionProto.V1;
         return message -> responder.send(proto.response.frame(respond(proto.request.decode(message))));
     }

@@ -60,7 +60,7 @@ final class GrpcPortTest {
                         "test.Service/Token",
                         (request, responder) ->
                                 responder.end(new Status(Code.NOT_FOUND, "100 % of " + request.token() + " är weg\n")))
-                .add("test.Service/Talk", responder -> message -> {
+                .addBidi("test.Service/Talk", (_, responder) -> message -> {
                     if (message.length == 1) {
                         throw new BadMessageException("too short");
                     }
@@ -70,7 +70,10 @@ final class GrpcPortTest {
                         "test.Service/Large",
                         LARGE_LIMIT,
                         (request, responder) -> responder.answer(framed(request.message())))
-                .add("test.Service/LargeStream", LARGE_LIMIT, responder -> message -> responder.send(framed(message)))
+                .addBidi(
+                        "test.Service/LargeStream",
+                        LARGE_LIMIT,
+                        (_, responder) -> message -> responder.send(framed(message)))
                 .add("test.Service/Hold", holding())
                 .add("test.Service/Fail", (_, _) -> {
                     throw new IllegalStateException("meant");

@@ -1,0 +1,104 @@
+package dev.praetor.mesh.ads;
+
+import dev.praetor.base.metrics.Label;
+import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.task.Tasks;
+import dev.praetor.grpc.BidiStreamHandler;
+import dev.praetor.grpc.Request;
+import dev.praetor.grpc.Responder;
+import dev.praetor.mesh.source.Environment;
+import dev.praetor.mesh.source.Grants;
+import dev.praetor.mesh.source.Graphs;
+import dev.praetor.model.connect.ProxyStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Serves {@code DeltaAggregatedResources} and reports the status of its streams. Thread-safe. */
+public final class AdsServer implements BidiStreamHandler {
+
+    /** How often idle streams resolve their tokens, to notice those that expired or changed. */
+    static final Duration REAUTHORIZE_INTERVAL = Duration.ofSeconds(5);
+
+    private final AdsStream.Context context;
+    private final Set<AdsStream> streams = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Creates a server that runs until the agent's timers are closed.
+     *
+     * @param pool computes the resources
+     */
+    @SuppressWarnings("ReferenceEquality") // The constant is a sentinel.
+    public AdsServer(Environment agent, Executor pool, Metrics metrics) {
+        context = new AdsStream.Context(
+                agent,
+                new Graphs(agent, pool),
+                new NameBudget(Runtime.getRuntime().maxMemory() / 8),
+                metrics.sample("xds.server.streamStart"),
+                metrics.counter("xds.server.rejected"));
+        metrics.collector(() -> collect(metrics));
+        if (agent.grants() != Grants.UNLIMITED) {
+            reauthorizeAll();
+        }
+    }
+
+    /** Returns a pool that leaves half of the processors to Raft and requests. Its threads end when they are idle. */
+    public static Executor newPool() {
+        int threads = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 8);
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads,
+                threads,
+                10,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform().daemon().name("xds-", 1).factory());
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    @Override
+    public Consumer<byte[]> begin(Request opening, Responder responder) {
+        AdsStream stream = new AdsStream(context, opening, responder);
+        streams.add(stream);
+        responder.onClosed(() -> {
+            streams.remove(stream);
+            stream.close();
+        });
+        return stream::receive;
+    }
+
+    private void reauthorizeAll() {
+        context.agent().timers().schedule(REAUTHORIZE_INTERVAL, this::reauthorizeAll);
+        streams.forEach(stream -> Tasks.run("xds_reauthorize", stream::reauthorize));
+    }
+
+    /** Returns the status of every stream whose proxy has identified itself. */
+    public List<ProxyStatus> connected() {
+        return streams.stream()
+                .flatMap(stream -> Stream.ofNullable(stream.status()))
+                .toList();
+    }
+
+    private void collect(Metrics metrics) {
+        metrics.gauge("xds.server.streams", new Label("version", "v3")).set(streams.size());
+        metrics.gauge("xds.server.streamsUnauthenticated").set((double)
+                streams.stream().filter(stream -> !stream.hasToken()).count());
+        Map<String, Long> counts =
+                connected().stream().collect(Collectors.groupingBy(ProxyStatus::state, Collectors.counting()));
+        for (String state : ProxyStatus.STATES) {
+            if (!state.equals(ProxyStatus.DISCONNECTED)) {
+                metrics.gauge("xds.server.proxies", new Label("state", state))
+                        .set(counts.getOrDefault(state, 0L).doubleValue());
+            }
+        }
+    }
+}

@@ -1,0 +1,276 @@
+package dev.praetor.mesh.ads;
+
+import dev.praetor.base.go.GoAddress;
+import dev.praetor.base.go.GoHostPort;
+import dev.praetor.base.metrics.Sample;
+import dev.praetor.base.time.Timers;
+import dev.praetor.envoy.input.Input;
+import dev.praetor.envoy.resource.Key;
+import dev.praetor.envoy.resource.Manifest;
+import dev.praetor.envoy.resource.UnavailableException;
+import dev.praetor.envoy.sidecar.Sidecar;
+import dev.praetor.grpc.Request;
+import dev.praetor.grpc.Responder;
+import dev.praetor.grpc.Status;
+import dev.praetor.mesh.graph.Result;
+import dev.praetor.mesh.source.Environment;
+import dev.praetor.mesh.source.Graphs;
+import dev.praetor.model.connect.ProxyStatus;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One proxy's stream. Confined to the connection's event loop, except for {@link #status} and {@link #reauthorize}. */
+final class AdsStream implements ProxyFeed.Listener {
+
+    private static final Logger log = LoggerFactory.getLogger("agent.envoy.xds");
+
+    /** How long changes other than endpoints are collected. Replacing a listener drains its connections. */
+    static final Duration BATCH_DELAY = Duration.ofMillis(50);
+
+    /** What all streams share. */
+    record Context(Environment agent, Graphs graphs, NameBudget names, Sample starts, Sample rejections) {}
+
+    private final Context context;
+    private final Responder responder;
+    private final String address;
+    private final boolean hasToken;
+    private final Instant connectedAt;
+    private final long startNanos;
+    private final ProxyFeed feed;
+    private final DeltaState delta = new DeltaState();
+
+    private @Nullable Sidecar proxy;
+    private String envoyVersion = "";
+    private @Nullable ProxyConfig latest;
+    private List<Manifest.Problem> problems = List.of();
+    private Timers.@Nullable Timeout batch;
+    private @Nullable Instant lastAcceptedAt;
+    private long nameBytes;
+    private boolean responded;
+    private boolean closed;
+    private volatile @Nullable ProxyStatus status;
+
+    AdsStream(Context context, Request opening, Responder responder) {
+        this.context = context;
+        this.responder = responder;
+        InetSocketAddress remote = opening.origin().address();
+        this.address = remote.getAddress() == null
+                ? ""
+                : GoHostPort.join(GoAddress.text(remote.getAddress()), remote.getPort());
+        this.hasToken = !opening.token().isEmpty();
+        this.connectedAt = now();
+        this.startNanos = context.agent().clock().nanoTime();
+        this.feed = new ProxyFeed(context.agent(), context.graphs(), responder.loop(), opening.token(), this);
+    }
+
+    /** Handles a request message. */
+    void receive(byte[] message) {
+        if (closed) {
+            return;
+        }
+        DeltaRequest request = DeltaRequest.decode(message, proxy == null);
+        if (request.typeUrl().isEmpty()) {
+            end(new Status(Status.Code.INVALID_ARGUMENT, "type URL is required for ADS"));
+            return;
+        }
+        if (request.node() != null && !identify(request.node())) {
+            return;
+        }
+        List<String> rejectedBefore = delta.rejections();
+        if (delta.receive(request)) {
+            lastAcceptedAt = now();
+        } else if (request.error() != null) {
+            context.rejections().increment();
+            warnOfNew(delta.rejections(), rejectedBefore);
+        }
+        if (chargeNames()) {
+            flush();
+        }
+    }
+
+    private boolean identify(EnvoyNode node) {
+        EnvoyNode.Version version = node.version();
+        if (version != null && version.isTooOld()) {
+            end(new Status(
+                    Status.Code.INVALID_ARGUMENT, "Envoy " + version + " is too old and is not supported by Consul"));
+            return false;
+        }
+        envoyVersion = version == null ? "" : version.toString();
+        Sidecar identified =
+                new Sidecar(node.nodeName().isEmpty() ? context.agent().node() : node.nodeName(), node.id());
+        proxy = identified;
+        Key<?> registration = new Input.Registration(identified.node(), identified.proxyId());
+        problems = List.of(problemOf(UnavailableException.waitingFor(registration)));
+        feed.start(identified);
+        feed.authorize();
+        return true;
+    }
+
+    private boolean chargeNames() {
+        long bytes = delta.retainedBytes();
+        Status exhausted = context.names().resize(nameBytes, bytes);
+        if (exhausted != null) {
+            end(exhausted);
+            return false;
+        }
+        nameBytes = bytes;
+        return true;
+    }
+
+    @Override
+    public void changed(Result<ProxyConfig> result) {
+        List<String> failedBefore = failures();
+        switch (result) {
+            case Result.Available<ProxyConfig>(ProxyConfig config) -> {
+                latest = config;
+                problems = config.problems();
+            }
+            case Result.Unavailable<ProxyConfig>(UnavailableException reason) -> {
+                latest = null;
+                problems = List.of(problemOf(reason));
+            }
+        }
+        warnOfNew(failures(), failedBefore);
+        ProxyConfig applied = delta.config();
+        if (latest == null || applied == null || lastAcceptedAt == null || latest.equalsApartFromEndpoints(applied)) {
+            applyLatest();
+            return;
+        }
+        if (batch == null) {
+            batch = context.agent()
+                    .timers()
+                    .schedule(BATCH_DELAY, () -> responder.loop().execute(this::endBatch));
+        }
+        publishStatus();
+    }
+
+    private void endBatch() {
+        if (batch != null && !closed) {
+            applyLatest();
+        }
+    }
+
+    private void applyLatest() {
+        cancelBatch();
+        delta.configure(latest);
+        flush();
+    }
+
+    private void cancelBatch() {
+        if (batch != null) {
+            batch.cancel();
+            batch = null;
+        }
+    }
+
+    private void flush() {
+        for (DeltaResponse response : delta.poll()) {
+            if (!responded) {
+                responded = true;
+                context.starts().add((context.agent().clock().nanoTime() - startNanos) / 1e6);
+            }
+            responder.send(response.frame());
+        }
+        publishStatus();
+    }
+
+    private void publishStatus() {
+        if (proxy == null) {
+            return;
+        }
+        List<String> messages = new ArrayList<>(delta.rejections());
+        String state = messages.isEmpty() ? stateWithoutRejections() : ProxyStatus.REJECTED;
+        problems.forEach(problem -> messages.add(problem.message()));
+        status = new ProxyStatus(
+                proxy.node(),
+                proxy.proxyId(),
+                feed.service(),
+                state,
+                List.copyOf(messages),
+                address,
+                envoyVersion,
+                connectedAt,
+                lastAcceptedAt);
+    }
+
+    private String stateWithoutRejections() {
+        if (!problems.isEmpty()) {
+            return problems.stream().anyMatch(Manifest.Problem::waiting) ? ProxyStatus.WAITING : ProxyStatus.DEGRADED;
+        }
+        return batch == null && delta.isAcknowledged() ? ProxyStatus.SYNCED : ProxyStatus.SYNCING;
+    }
+
+    private static Manifest.Problem problemOf(UnavailableException reason) {
+        return new Manifest.Problem(reason.getMessage(), reason.waiting());
+    }
+
+    private List<String> failures() {
+        return problems.stream()
+                .filter(problem -> !problem.waiting())
+                .map(Manifest.Problem::message)
+                .toList();
+    }
+
+    private void warnOfNew(List<String> messages, List<String> before) {
+        for (String message : messages) {
+            if (!before.contains(message)) {
+                log.atWarn()
+                        .addKeyValue("service_id", proxyId())
+                        .addKeyValue("error", message)
+                        .log("proxy configuration is incomplete");
+            }
+        }
+    }
+
+    private String proxyId() {
+        return proxy == null ? "" : proxy.proxyId();
+    }
+
+    private Instant now() {
+        return Instant.ofEpochMilli(context.agent().clock().wallMillis());
+    }
+
+    /** Returns the status, or {@code null} until the proxy has identified itself. Thread-safe. */
+    @Nullable
+    ProxyStatus status() {
+        return status;
+    }
+
+    boolean hasToken() {
+        return hasToken;
+    }
+
+    /** Resolves the tokens again. Thread-safe. */
+    void reauthorize() {
+        responder.loop().execute(feed::authorize);
+    }
+
+    @Override
+    public void denied(Status denial) {
+        end(denial);
+    }
+
+    private void end(Status error) {
+        log.atWarn()
+                .addKeyValue("service_id", proxyId())
+                .addKeyValue("error", error.text())
+                .log("closing xDS stream");
+        close();
+        responder.end(error);
+    }
+
+    /** Releases everything. Idempotent. */
+    void close() {
+        closed = true;
+        cancelBatch();
+        feed.close();
+        context.names().resize(nameBytes, 0);
+        nameBytes = 0;
+    }
+}

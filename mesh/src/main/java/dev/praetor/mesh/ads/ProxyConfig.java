@@ -1,0 +1,56 @@
+package dev.praetor.mesh.ads;
+
+import dev.praetor.envoy.input.Input;
+import dev.praetor.envoy.resource.Derived;
+import dev.praetor.envoy.resource.Manifest;
+import dev.praetor.envoy.resource.Reader;
+import dev.praetor.envoy.resource.ResourceType;
+import dev.praetor.envoy.sidecar.Sidecar;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Everything that a proxy should have.
+ *
+ * @param service the service whose private key the resources may contain
+ * @param sets has every type
+ */
+record ProxyConfig(String service, Map<ResourceType, ResourceSet> sets, List<Manifest.Problem> problems) {
+
+    private static final int MAX_PROBLEMS = 20;
+
+    /** The key of a proxy's configuration. */
+    record Of(Sidecar proxy) implements Derived<ProxyConfig> {
+
+        @Override
+        public ProxyConfig compute(Reader reader) {
+            String service = reader.get(new Input.Registration(proxy.node(), proxy.proxyId()))
+                    .service();
+            Set<Manifest.Problem> problems =
+                    new LinkedHashSet<>(reader.get(proxy).problems());
+            Map<ResourceType, ResourceSet> sets = new EnumMap<>(ResourceType.class);
+            for (ResourceType type : ResourceType.values()) {
+                ResourceSet set = reader.get(new ResourceSet.Of(proxy, type));
+                sets.put(type, set);
+                problems.addAll(set.unavailable().values());
+            }
+            return new ProxyConfig(
+                    service, sets, problems.stream().limit(MAX_PROBLEMS).toList());
+        }
+    }
+
+    ResourceSet set(ResourceType type) {
+        return Objects.requireNonNull(sets.get(type));
+    }
+
+    /** Returns whether the two differ in endpoints at most. */
+    boolean equalsApartFromEndpoints(ProxyConfig other) {
+        return Stream.of(ResourceType.values())
+                .allMatch(type -> type == ResourceType.ENDPOINTS || set(type).equals(other.set(type)));
+    }
+}

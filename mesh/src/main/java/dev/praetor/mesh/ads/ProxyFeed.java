@@ -1,0 +1,199 @@
+package dev.praetor.mesh.ads;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.envoy.sidecar.Sidecar;
+import dev.praetor.grpc.RpcStatuses;
+import dev.praetor.grpc.Status;
+import dev.praetor.mesh.graph.Result;
+import dev.praetor.mesh.graph.Watch;
+import dev.praetor.mesh.source.Environment;
+import dev.praetor.mesh.source.Grant;
+import dev.praetor.mesh.source.Grants;
+import dev.praetor.mesh.source.Graphs;
+import dev.praetor.mesh.source.Registration;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.server.auth.Permissions;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delivers a proxy's configuration for as long as the stream's token has {@code service:write} on the service behind
+ * it. The token is resolved again before each delivery. Inputs are read with the registration's token, or with the
+ * stream's if the registration has none or it was deleted. Confined to the connection's event loop.
+ */
+final class ProxyFeed {
+
+    /** Receives the feed's events on the event loop. */
+    interface Listener {
+
+        void changed(Result<ProxyConfig> config);
+
+        /** The stream must end. */
+        void denied(Status status);
+    }
+
+    /** The stream's token, and the one that inputs are read with. */
+    private record Tokens(Grant stream, Grant reader) {}
+
+    private final Environment agent;
+    private final Graphs graphs;
+    private final Executor loop;
+    private final String token;
+    private final Listener listener;
+
+    private @Nullable Sidecar proxy;
+    private Watch registrationWatch = Watch.NONE;
+    private @Nullable Registration registration;
+    private @Nullable Tokens tokens;
+    private @Nullable Observation observation;
+    private @Nullable Result<ProxyConfig> undelivered;
+    private boolean resolving;
+    private boolean resolveAgain;
+    private boolean closed;
+
+    /** The configuration as one token reads it. */
+    private final class Observation {
+
+        private final Grant grant;
+        private final Watch watch;
+
+        Observation(Grant grant, Sidecar observed) {
+            this.grant = grant;
+            this.watch = graphs.observe(
+                    grant,
+                    new ProxyConfig.Of(observed),
+                    result -> loop.execute(() -> computed(this, result)),
+                    () -> loop.execute(ProxyFeed.this::authorize));
+        }
+    }
+
+    ProxyFeed(Environment agent, Graphs graphs, Executor loop, String token, Listener listener) {
+        this.agent = agent;
+        this.graphs = graphs;
+        this.loop = loop;
+        this.token = token;
+        this.listener = listener;
+    }
+
+    /** Starts the feed. Call only once. */
+    void start(Sidecar identified) {
+        proxy = identified;
+        registrationWatch = agent.registrations()
+                .watch(identified.node(), identified.proxyId(), found -> loop.execute(() -> registered(found)));
+    }
+
+    /** Returns the service behind the proxy, or an empty string until the stream has been authorized for it. */
+    String service() {
+        return registration == null || observation == null ? "" : registration.identity();
+    }
+
+    private void registered(Optional<Registration> found) {
+        if (found.isPresent() && !found.get().equals(registration)) {
+            registration = found.get();
+            authorize();
+        }
+    }
+
+    private void computed(Observation source, Result<ProxyConfig> result) {
+        if (source.equals(observation)) {
+            undelivered = result;
+            authorize();
+        }
+    }
+
+    /** Resolves the tokens and acts on any change. */
+    void authorize() {
+        if (closed || resolving) {
+            resolveAgain = true;
+            return;
+        }
+        resolving = true;
+        resolveAgain = false;
+        Registration current = registration;
+        Reply.of(token)
+                .then(agent.grants()::resolve)
+                .then(stream -> reader(stream, current).map(reader -> new Tokens(stream, reader)))
+                .whenDone(outcome -> loop.execute(() -> resolved(outcome, current)));
+    }
+
+    private Reply<Grant> reader(Grant stream, @Nullable Registration current) {
+        if (current == null || current.token().isEmpty() || current.token().equals(token)) {
+            return Reply.of(stream);
+        }
+        return agent.grants()
+                .resolve(current.token())
+                .otherwise(cause -> Grants.isUnknownToken(cause) ? Reply.of(stream) : Reply.failed(cause));
+    }
+
+    private void resolved(Outcome<Tokens> outcome, @Nullable Registration current) {
+        resolving = false;
+        if (closed) {
+            return;
+        }
+        Tokens known = tokens;
+        switch (outcome) {
+            case Outcome.Success<Tokens>(Tokens fresh) -> apply(fresh, current);
+            // An outage of the servers is no reason to drop a stream that was authorized.
+            case Outcome.Failure<Tokens>(Throwable cause)
+            when known != null
+                    && observation != null
+                    && RpcStatuses.of(cause).code() != Status.Code.PERMISSION_DENIED
+                    && !Grants.isUnknownToken(cause) -> apply(known, current);
+            case Outcome.Failure<Tokens>(Throwable cause) -> deny(cause);
+        }
+        if (resolveAgain) {
+            authorize();
+        }
+    }
+
+    private void apply(Tokens resolved, @Nullable Registration current) {
+        tokens = resolved;
+        if (current == null || proxy == null) {
+            return;
+        }
+        Permissions permissions = resolved.stream().permissions();
+        try {
+            permissions.require(Resource.SERVICE, Access.WRITE, current.identity());
+            // The graph may have seen a newer registration, for another service.
+            if (undelivered instanceof Result.Available<ProxyConfig>(ProxyConfig config)) {
+                permissions.require(Resource.SERVICE, Access.WRITE, config.service());
+            }
+        } catch (RpcException e) {
+            deny(e);
+            return;
+        }
+        Observation previous = observation;
+        Result<ProxyConfig> result = undelivered;
+        undelivered = null;
+        if (previous == null || !previous.grant.equals(resolved.reader())) {
+            observation = new Observation(resolved.reader(), proxy);
+            if (previous != null) {
+                previous.watch.close();
+            }
+        } else if (result != null) {
+            listener.changed(result);
+        }
+    }
+
+    private void deny(Throwable cause) {
+        close();
+        listener.denied(RpcStatuses.of(cause));
+    }
+
+    /** Stops the feed. Idempotent. */
+    void close() {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        registrationWatch.close();
+        if (observation != null) {
+            observation.watch.close();
+            observation = null;
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package dev.praetor.mesh.ads;
+
+import dev.praetor.envoy.resource.Resource;
+import dev.praetor.envoy.resource.ResourceType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What a proxy wants and has of one resource type. Not thread-safe. */
+final class TypeSubscription {
+
+    /** The estimated size in bytes of a name's map entries, without its characters. */
+    private static final int ENTRY_BYTES = 128;
+
+    private final ResourceType type;
+    private final boolean wildcard;
+    private final Set<String> names = new LinkedHashSet<>();
+    private final Map<String, Held> held = new HashMap<>();
+
+    /** The names to send even if the proxy has their current version. */
+    private final Set<String> resend = new HashSet<>();
+
+    private @Nullable DeltaResponse unacknowledged;
+    private boolean responded;
+    private @Nullable String rejection;
+
+    /** Whether the configuration or the subscription has changed since the last response. */
+    private boolean changed;
+
+    /**
+     * The version that the proxy has.
+     *
+     * @param resource {@code null} if it was sent on an earlier stream
+     */
+    private record Held(String version, @Nullable Resource resource) {}
+
+    /** Creates a subscription from the first request of its type, which decides whether it covers all resources. */
+    TypeSubscription(ResourceType type, DeltaRequest first) {
+        this.type = type;
+        this.wildcard = first.subscribe().isEmpty();
+        first.initialVersions().forEach((name, version) -> held.put(name, new Held(version, null)));
+    }
+
+    /** Applies a request and returns whether it accepts the outstanding response. */
+    boolean receive(DeltaRequest request) {
+        if (!wildcard) {
+            names.addAll(request.subscribe());
+            // Envoy may be warming a cluster or listener, which waits for a response even if nothing has changed.
+            resend.addAll(request.subscribe());
+            changed |= !request.subscribe().isEmpty();
+            for (String name : request.unsubscribe()) {
+                names.remove(name);
+                held.remove(name);
+                resend.remove(name);
+            }
+        }
+        DeltaResponse response = unacknowledged;
+        if (response == null || !response.nonce().equals(request.nonce())) {
+            return false;
+        }
+        unacknowledged = null;
+        rejection = request.error();
+        if (rejection != null) {
+            // Envoy may have applied any part of the response.
+            response.resources().forEach(resource -> resend(resource.name()));
+            response.removed().forEach(name -> held.put(name, new Held("", null)));
+        }
+        return rejection == null;
+    }
+
+    void configChanged() {
+        changed = true;
+    }
+
+    void resend(String name) {
+        if (wildcard ? held.containsKey(name) : names.contains(name)) {
+            resend.add(name);
+        }
+    }
+
+    /** Returns the next response and records it as sent, or returns {@code null} if there is nothing to send now. */
+    @Nullable
+    DeltaResponse next(ResourceSet set, boolean withRemovals, Supplier<String> nonce) {
+        // Envoy starts to serve after its first clusters and listeners, so those must be complete.
+        if (unacknowledged != null || (rejection != null && !changed) || (wildcard && !responded && set.loading())) {
+            return null;
+        }
+        List<Resource> updates = updates(set);
+        // Envoy unsubscribes from the named resources that it no longer needs.
+        List<String> removed = withRemovals && wildcard && !set.incomplete()
+                ? held.keySet().stream()
+                        .filter(name -> !set.contains(name))
+                        .sorted()
+                        .toList()
+                : List.of();
+        boolean firstIsDue =
+                !responded && !set.loading() && (wildcard || !set.available().isEmpty());
+        if (updates.isEmpty() && removed.isEmpty() && !firstIsDue) {
+            return null;
+        }
+        for (Resource resource : updates) {
+            held.put(resource.name(), new Held(resource.version(), resource));
+            resend.remove(resource.name());
+        }
+        for (String name : removed) {
+            held.remove(name);
+            resend.remove(name);
+        }
+        responded = true;
+        changed = false;
+        unacknowledged = new DeltaResponse(type, updates, removed, nonce.get());
+        return unacknowledged;
+    }
+
+    private List<Resource> updates(ResourceSet set) {
+        List<Resource> updates = new ArrayList<>();
+        for (String name : wildcard ? set.available().keySet() : names) {
+            Held last = held.get(name);
+            Resource current = set.available().get(name);
+            if (current == null && last != null && set.unavailable().containsKey(name)) {
+                current = last.resource();
+            }
+            if (current != null
+                    && (last == null || !last.version().equals(current.version()) || resend.contains(name))) {
+                updates.add(current);
+            }
+        }
+        return updates;
+    }
+
+    boolean isUnacknowledged() {
+        return unacknowledged != null;
+    }
+
+    /** Returns whether the proxy wants a resource that it does not have and that is still loading. */
+    boolean awaitsNew(ResourceSet set) {
+        return (wildcard && !responded && set.loading())
+                || set.unavailable().entrySet().stream()
+                        .anyMatch(entry -> entry.getValue().waiting()
+                                && (wildcard || names.contains(entry.getKey()))
+                                && !held.containsKey(entry.getKey()));
+    }
+
+    /** Returns whether the proxy may still be using a version that the set has replaced. */
+    boolean isBehind(ResourceSet set) {
+        return unacknowledged != null
+                || set.loading()
+                || set.incomplete()
+                || set.unavailable().keySet().stream().anyMatch(held::containsKey);
+    }
+
+    /** Returns Envoy's error if it rejected the last response and still wants something of that type. */
+    @Nullable
+    String rejection() {
+        return wildcard || !resend.isEmpty() || unacknowledged != null ? rejection : null;
+    }
+
+    /** Estimates the memory that the proxy's requests have made this object hold. */
+    long retainedBytes() {
+        long bytes = 0;
+        for (String name : names) {
+            bytes += ENTRY_BYTES + 2L * name.length();
+        }
+        for (Map.Entry<String, Held> entry : held.entrySet()) {
+            if (entry.getValue().resource() == null) {
+                bytes += ENTRY_BYTES
+                        + 2L
+                                * (entry.getKey().length()
+                                        + entry.getValue().version().length());
+            }
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,25 @@
+package dev.praetor.mesh.source;
+
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.protocol.Router;
+import java.util.random.RandomGenerator;
+
+/**
+ * What the mesh needs from its agent. All parts are thread-safe.
+ *
+ * @param address the agent's advertised LAN address
+ * @param defaultAllow whether a connection that matches no intention is allowed
+ */
+public record Environment(
+        String node,
+        String datacenter,
+        String address,
+        boolean defaultAllow,
+        Router router,
+        Grants grants,
+        Registrations registrations,
+        Leaves leaves,
+        Clock clock,
+        Timers timers,
+        RandomGenerator random) {}

@@ -1,0 +1,73 @@
+package dev.praetor.mesh.source;
+
+import dev.praetor.envoy.resource.Key;
+import dev.praetor.mesh.graph.Graph;
+import dev.praetor.mesh.graph.Result;
+import dev.praetor.mesh.graph.SerialExecutor;
+import dev.praetor.mesh.graph.Watch;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** Keeps one graph for each audience that has observers. Different graphs run in parallel. Thread-safe. */
+public final class Graphs {
+
+    private final Environment agent;
+    private final Executor pool;
+    private final Map<Grant.Audience, Shared> graphs = new HashMap<>();
+
+    private final class Shared {
+
+        private final Executor executor = new SerialExecutor(pool);
+        private final SharedTokens tokens;
+        private final Graph graph;
+
+        /** Guarded by the lock of {@link Graphs}. */
+        private int observers;
+
+        Shared(Grant.Audience audience) {
+            tokens = new SharedTokens(audience, agent.grants());
+            graph = new Graph(executor, new Sources(agent, executor, tokens));
+        }
+    }
+
+    public Graphs(Environment agent, Executor pool) {
+        this.agent = agent;
+        this.pool = pool;
+    }
+
+    /**
+     * Observes a key whose inputs are read with the given permissions. The callbacks run on the pool, and may still run
+     * shortly after the watch is closed.
+     *
+     * @param onSuspectToken called when the token may no longer have these permissions
+     */
+    public synchronized <T> Watch observe(
+            Grant grant, Key<T> key, Consumer<Result<T>> listener, Runnable onSuspectToken) {
+        Shared shared = graphs.computeIfAbsent(grant.audience(), Shared::new);
+        shared.observers++;
+        List<Watch> held = new ArrayList<>(2);
+        shared.executor.execute(() -> {
+            held.add(shared.tokens.add(grant.token(), onSuspectToken));
+            held.add(shared.graph.observe(key, listener));
+        });
+        return () -> {
+            shared.executor.execute(() -> held.forEach(Watch::close));
+            release(grant.audience(), shared);
+        };
+    }
+
+    private synchronized void release(Grant.Audience audience, Shared shared) {
+        if (--shared.observers == 0) {
+            graphs.remove(audience);
+        }
+    }
+
+    /** Returns the number of graphs. */
+    public synchronized int size() {
+        return graphs.size();
+    }
+}

@@ -1,0 +1,21 @@
+package dev.praetor.mesh.source;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.mesh.graph.Result;
+import dev.praetor.model.request.QueryOptions;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The query behind an input.
+ *
+ * @param index extracts the index to block on; {@code null} for a query that has to be polled
+ * @param reduce drops everything that proxies do not use
+ * @param patience how many failures count as loading before the rest of the configuration is sent without the input
+ */
+record InputQuery<R, T>(
+        Function<QueryOptions, Reply<R>> send,
+        @Nullable ToLongFunction<R> index,
+        Function<R, Result<T>> reduce,
+        int patience) {}

@@ -1,0 +1,185 @@
+package dev.praetor.mesh.source;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.envoy.resource.Key;
+import dev.praetor.grpc.RpcStatuses;
+import dev.praetor.grpc.Status;
+import dev.praetor.mesh.graph.Result;
+import dev.praetor.mesh.graph.Watch;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps one input up to date with consecutive queries. While they fail, the input keeps its last value unless access was
+ * denied. Confined to the graph's executor.
+ */
+final class InputWatch<R, T> implements Watch {
+
+    private static final Logger log = LoggerFactory.getLogger("agent.proxycfg");
+
+    private static final Duration MAX_WAIT = Duration.ofMinutes(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration FIRST_RETRY = Duration.ofMillis(200);
+    private static final Duration MAX_RETRY = Duration.ofSeconds(15);
+
+    /** Limits the cost of an index that keeps moving while the value stays the same. */
+    private static final Duration AFTER_IRRELEVANT_CHANGE = Duration.ofMillis(50);
+
+    /** The minimum interval between queries that return the index they were sent with. */
+    private static final Duration SAME_INDEX_INTERVAL = Duration.ofSeconds(1);
+
+    /** What all watches of a graph share. */
+    record Context(Executor executor, SharedTokens tokens, Clock clock, Timers timers, RandomGenerator random) {}
+
+    /** Describes an input that is still loading because its query fails. */
+    private record Retrying(Key<?> input, String error) implements Key<Object> {
+        @Override
+        public String describe() {
+            return input.describe() + " (" + error + ")";
+        }
+    }
+
+    private final Key<?> key;
+    private final InputQuery<R, T> query;
+    private final Consumer<Result<T>> sink;
+    private final Context context;
+    private @Nullable Result<T> latest;
+    private Runnable cancel = () -> {};
+    private long index;
+    private int failures;
+    private boolean closed;
+
+    private InputWatch(Key<?> key, InputQuery<R, T> query, Consumer<Result<T>> sink, Context context) {
+        this.key = key;
+        this.query = query;
+        this.sink = sink;
+        this.context = context;
+    }
+
+    static <R, T> Watch start(Key<?> key, InputQuery<R, T> query, Consumer<Result<T>> sink, Context context) {
+        InputWatch<R, T> watch = new InputWatch<>(key, query, sink, context);
+        watch.send();
+        return watch;
+    }
+
+    private void send() {
+        if (closed) {
+            return;
+        }
+        String token = context.tokens().current();
+        long started = context.clock().nanoTime();
+        Reply<Optional<R>> reply = Reply.of(options(token))
+                .then(query.send())
+                .then(response -> context.tokens()
+                        .stillBelongs(token)
+                        .map(belongs -> belongs ? Optional.of(response) : Optional.empty()));
+        cancel = reply::cancel;
+        reply.whenDone(outcome -> context.executor().execute(() -> completed(outcome, token, started)));
+    }
+
+    private QueryOptions options(String token) {
+        return new QueryOptionsBuilder()
+                .token(token)
+                .minQueryIndex(index)
+                .maxQueryTime(MAX_WAIT)
+                .allowStale(true)
+                // Lets a client agent serve even the first health query from its stream.
+                .useCache(true)
+                .build();
+    }
+
+    private void completed(Outcome<Optional<R>> outcome, String token, long started) {
+        if (closed) {
+            return;
+        }
+        switch (outcome) {
+            case Outcome.Success<Optional<R>>(Optional<R> response)
+            when response.isPresent() -> {
+                try {
+                    responded(response.get(), Duration.ofNanos(context.clock().nanoTime() - started));
+                } catch (RuntimeException e) {
+                    Tasks.failed("xds_input", e);
+                    failed(e, token);
+                }
+            }
+            case Outcome.Success<Optional<R>> _ -> {
+                context.tokens().suspect(token);
+                sendAfter(FIRST_RETRY);
+            }
+            case Outcome.Failure<Optional<R>>(Throwable cause) -> failed(cause, token);
+        }
+    }
+
+    private void responded(R response, Duration took) {
+        Result<T> result = query.reduce().apply(response);
+        boolean changed = !result.equals(latest);
+        failures = 0;
+        if (changed) {
+            latest = result;
+            sink.accept(result);
+        }
+        if (query.index() == null) {
+            sendAfter(POLL_INTERVAL);
+            return;
+        }
+        long previous = index;
+        long returned = query.index().applyAsLong(response);
+        index = returned == 0 ? 1 : returned;
+        if (index == previous) {
+            sendAfter(SAME_INDEX_INTERVAL.minus(took));
+        } else {
+            sendAfter(changed ? Duration.ZERO : AFTER_IRRELEVANT_CHANGE);
+        }
+    }
+
+    private void failed(Throwable cause, String token) {
+        Status.Code code = RpcStatuses.of(cause).code();
+        String error = String.valueOf(cause.getMessage());
+        boolean denied = code == Status.Code.PERMISSION_DENIED;
+        if (denied || code == Status.Code.UNAUTHENTICATED) {
+            context.tokens().suspect(token);
+        }
+        if (failures++ == 0) {
+            log.atWarn()
+                    .addKeyValue("input", key.describe())
+                    .addKeyValue("error", error)
+                    .log("failed to read proxy configuration; retrying");
+        }
+        // Otherwise the index is kept, so that a lagging server cannot take the value back in time.
+        if (denied || !(latest instanceof Result.Available<T>)) {
+            index = 0;
+            latest = denied || failures > query.patience()
+                    ? Result.failed("failed to read the " + key.describe() + ": " + error)
+                    : Result.waitingFor(new Retrying(key, error));
+            sink.accept(latest);
+        }
+        long pause = Math.min(FIRST_RETRY.toNanos() << Math.min(failures - 1, 10), MAX_RETRY.toNanos());
+        sendAfter(Duration.ofNanos(pause + context.random().nextLong(pause / 2)));
+    }
+
+    private void sendAfter(Duration pause) {
+        if (pause.isPositive()) {
+            cancel = context.timers().schedule(pause, () -> context.executor().execute(this::send))::cancel;
+        } else {
+            send();
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        cancel.run();
+    }
+}
