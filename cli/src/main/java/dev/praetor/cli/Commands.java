@@ -24,6 +24,8 @@ import dev.praetor.cli.command.config.ConfigDeleteCommand;
 import dev.praetor.cli.command.config.ConfigListCommand;
 import dev.praetor.cli.command.config.ConfigReadCommand;
 import dev.praetor.cli.command.config.ConfigWriteCommand;
+import dev.praetor.cli.command.connect.CaGetConfigCommand;
+import dev.praetor.cli.command.connect.CaSetConfigCommand;
 import dev.praetor.cli.command.debug.DebugCommand;
 import dev.praetor.cli.command.exec.ExecCommand;
 import dev.praetor.cli.command.intention.IntentionCheckCommand;
@@ -112,6 +114,10 @@ final class Commands {
         {"config list", "Lists the config entries of a kind"},
         {"config read", "Shows a config entry"},
         {"config write", "Creates or updates a config entry"},
+        {"connect", "Manages the service mesh"},
+        {"connect ca", "Manages the mesh's certificate authority"},
+        {"connect ca get-config", "Shows the CA configuration"},
+        {"connect ca set-config", "Replaces the CA configuration, which may rotate the root"},
         {"debug", "Captures an agent's logs, metrics and profiles for debugging"},
         {"event", "Fires a user event"},
         {"exec", "Runs a command on remote nodes"},
@@ -211,6 +217,26 @@ final class Commands {
             case "config list" -> new ConfigListCommand();
             case "config read" -> new ConfigReadCommand();
             case "config write" -> new ConfigWriteCommand();
+            case "connect" -> new GroupCommand("""
+                Usage: praetor connect <subcommand> [options] [args]
+
+                  Manages the service mesh, which connects services with mutual TLS and
+                  authorizes their connections with intentions.
+
+                  Run a subcommand with -h for details.
+                """, listOf("connect"));
+            case "connect ca" -> new GroupCommand("""
+                Usage: praetor connect ca <subcommand> [options]
+
+                  Manages the certificate authority that signs the certificates of services.
+
+                      $ praetor connect ca get-config > ca.json
+                      $ praetor connect ca set-config -config-file ca.json
+
+                  Run a subcommand with -h for details.
+                """, listOf("connect ca"));
+            case "connect ca get-config" -> new CaGetConfigCommand();
+            case "connect ca set-config" -> new CaSetConfigCommand();
             case "debug" -> new DebugCommand();
             case "event" -> new EventCommand();
             case "exec" -> new ExecCommand();

@@ -6,7 +6,7 @@ import java.util.List;
 final class UnimplementedCommands {
 
     private static final List<String> NAMES =
-            List.of("connect", "peering", "resource", "services export", "services exported-services", "troubleshoot");
+            List.of("peering", "resource", "services export", "services exported-services", "troubleshoot");
 
     private UnimplementedCommands() {}
 

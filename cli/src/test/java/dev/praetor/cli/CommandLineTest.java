@@ -108,8 +108,8 @@ class CommandLineTest {
 
     @Test
     void reportsUnimplementedConsulCommands() {
-        assertThat(run("connect", "envoy", "a")).isEqualTo(127);
-        assertThat(error()).isEqualTo("Praetor does not implement the Consul command \"connect\" yet.\n");
+        assertThat(run("peering", "list", "a")).isEqualTo(127);
+        assertThat(error()).isEqualTo("Praetor does not implement the Consul command \"peering\" yet.\n");
         assertThat(run("peering", "-h")).isEqualTo(127);
         assertThat(error()).isEqualTo("Praetor does not implement the Consul command \"peering\" yet.\n");
         assertThat(run("services", "export", "-name=a")).isEqualTo(1);

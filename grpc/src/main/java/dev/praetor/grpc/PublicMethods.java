@@ -4,6 +4,9 @@ import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.acl.AclProto;
 import dev.praetor.grpc.acl.Login;
 import dev.praetor.grpc.acl.Logout;
+import dev.praetor.grpc.ca.CaProto;
+import dev.praetor.grpc.ca.Sign;
+import dev.praetor.grpc.ca.WatchRoots;
 import dev.praetor.grpc.discovery.DiscoveryProto;
 import dev.praetor.grpc.discovery.ReadyServers;
 import dev.praetor.grpc.discovery.WatchServers;
@@ -38,13 +41,13 @@ public final class PublicMethods {
     public static final String DATAPLANE_BOOTSTRAP =
             "hashicorp.consul.dataplane.DataplaneService/GetEnvoyBootstrapParams";
 
+    public static final String WATCH_ROOTS = "hashicorp.consul.connectca.ConnectCAService/WatchRoots";
+    public static final String SIGN = "hashicorp.consul.connectca.ConnectCAService/Sign";
     private static final String TRANSFER_LEADER = "hashicorp.consul.internal.operator.OperatorService/TransferLeader";
     private static final String HEALTH = "grpc.health.v1.Health";
 
     private static final List<String> MESH_SERVICES = List.of(
-            "hashicorp.consul.connectca.ConnectCAService",
-            "hashicorp.consul.internal.peerstream.PeerStreamService",
-            "hashicorp.consul.resource.ResourceService");
+            "hashicorp.consul.internal.peerstream.PeerStreamService", "hashicorp.consul.resource.ResourceService");
 
     private PublicMethods() {}
 
@@ -77,12 +80,20 @@ public final class PublicMethods {
                 .add(
                         WATCH_SERVERS,
                         limited.apply(WATCH_SERVERS, new WatchServers(ReadyServers.of(node), node.admission())));
-        return common(methods, List.of(DiscoveryProto.SERVICE), router, dns, limited, extensions);
+        addCa(methods, router, node, limited);
+        return common(methods, List.of(CaProto.SERVICE, DiscoveryProto.SERVICE), router, dns, limited, extensions);
     }
 
     /** Returns the methods of a client agent. Server discovery is available only on servers. */
     public static Methods ofClient(Router router, Method dns, Extension... extensions) {
         return common(new Methods.Builder(), List.of(), router, dns, (_, method) -> method, extensions);
+    }
+
+    /** Adds the CA service, which only servers have. */
+    static void addCa(
+            Methods.Builder methods, Router router, ServerNode node, BiFunction<String, Method, Method> limited) {
+        methods.add(WATCH_ROOTS, limited.apply(WATCH_ROOTS, new WatchRoots(node.router(), node.admission())))
+                .add(SIGN, limited.apply(SIGN, new Sign(router)));
     }
 
     /** Adds the methods that are also served on the server port. */

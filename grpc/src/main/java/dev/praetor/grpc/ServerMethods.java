@@ -27,6 +27,7 @@ public final class ServerMethods {
         if (streaming) {
             methods.add(SUBSCRIBE, limited.apply(SUBSCRIBE, new Subscribe(node.admission(), node.watches())));
         }
+        PublicMethods.addCa(methods, node.router(), node, limited);
         return PublicMethods.addToEach(methods, node.router(), limited)
                 // A client agent with a sidecar requests the peers' trust bundles and treats this error as "none".
                 .disable(PEERING, new Status(Code.FAILED_PRECONDITION, "peering must be enabled to use this endpoint"))

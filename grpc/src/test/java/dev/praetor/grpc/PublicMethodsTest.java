@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.UnknownFieldSet;
+import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.grpc.proto.MessageReader;
 import dev.praetor.grpc.proto.MessageWriter;
@@ -14,6 +15,9 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenDeleteRequest;
 import dev.praetor.model.acl.ACLTokenSetRequest;
+import dev.praetor.model.connect.CAConfigurationBuilder;
+import dev.praetor.model.connect.LeafRequest;
+import dev.praetor.model.connect.SpiffeId;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.Caller;
@@ -22,6 +26,7 @@ import io.grpc.Metadata;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,7 +81,7 @@ final class PublicMethodsTest {
     @Test
     void reflectionDescribesEveryServedMethod() {
         GrpcClient.Call call = client.openStream("grpc.reflection.v1.ServerReflection/ServerReflectionInfo");
-        assertThat(methods.names()).hasSize(9).allSatisfy(name -> {
+        assertThat(methods.names()).hasSize(11).allSatisfy(name -> {
             call.send(new MessageWriter().text(4, name.replace('/', '.')).toByteArray());
             // Field 4 of the response is the file, and field 7 would be an error.
             assertThat(UnknownFieldSet.parseFrom(call.message()).asMap()).containsOnlyKeys(2, 4);
@@ -123,6 +128,47 @@ final class PublicMethodsTest {
         io.grpc.Status end = call.end();
         assertThat(end.getCode()).hasToString("UNAUTHENTICATED");
         assertThat(end.getDescription()).isEqualTo("ACL not found");
+    }
+
+    @Test
+    void watchRootsReportsRotationAndSignUsesTheTrustDomain() throws IOException {
+        GrpcClient.Call roots = call(PublicMethods.WATCH_ROOTS, newToken().secretId(), new MessageWriter());
+        UnknownFieldSet first = UnknownFieldSet.parseFrom(roots.message());
+        assertThat(first.getField(3).getLengthDelimitedList()).hasSize(1);
+
+        String trustDomain =
+                first.getField(2).getLengthDelimitedList().getFirst().toStringUtf8();
+        String csr = LeafRequest.generate(new SpiffeId.Service(trustDomain, "dc1", "web"), List.of(), List.of())
+                .csrPem();
+        byte[] signed = call(PublicMethods.SIGN, GuardedNode.ROOT, new MessageWriter().text(1, csr))
+                .message();
+        String pem = UnknownFieldSet.parseFrom(signed)
+                .getField(2)
+                .getLengthDelimitedList()
+                .getFirst()
+                .toStringUtf8();
+        assertThat(Certificate.parse(pem).names().uris())
+                .containsExactly("spiffe://" + trustDomain + "/ns/default/dc/dc1/svc/web");
+        assertThat(call(PublicMethods.SIGN, "", new MessageWriter().text(1, csr))
+                        .end()
+                        .getCode())
+                .hasToString("PERMISSION_DENIED");
+
+        node.meshCa()
+                .configure(new CAConfigurationBuilder()
+                        .provider("consul")
+                        .config(Map.of("PrivateKeyBits", 384L))
+                        .build())
+                .whenDone(_ -> {});
+        assertThat(UnknownFieldSet.parseFrom(roots.message()).getField(3).getLengthDelimitedList())
+                .hasSize(2);
+    }
+
+    @Test
+    void signRejectsInvalidRequests() {
+        assertFails(PublicMethods.SIGN, new MessageWriter(), "INVALID_ARGUMENT", "CSR is required");
+        assertFails(
+                PublicMethods.SIGN, new MessageWriter().text(1, "x"), "INVALID_ARGUMENT", "no PEM-encoded data found");
     }
 
     @Test

@@ -23,6 +23,8 @@ public record LimitedMethod(Method method, String name, RateClass rateClass, Rpc
             PublicMethods.WATCH_SERVERS, RateClass.READ,
             PublicMethods.DATAPLANE_FEATURES, RateClass.READ,
             PublicMethods.DATAPLANE_BOOTSTRAP, RateClass.READ,
+            PublicMethods.WATCH_ROOTS, RateClass.READ,
+            PublicMethods.SIGN, RateClass.WRITE,
             PublicMethods.LOGIN, RateClass.WRITE,
             PublicMethods.LOGOUT, RateClass.WRITE);
 

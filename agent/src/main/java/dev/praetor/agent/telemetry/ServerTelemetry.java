@@ -10,6 +10,7 @@ import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.autopilot.AutopilotOverview;
+import dev.praetor.server.ca.CaExpiry;
 import dev.praetor.server.members.ServerMember;
 import java.util.List;
 
@@ -28,6 +29,7 @@ public final class ServerTelemetry implements Runnable {
     private final Gauge healthy;
     private final Gauge waiting;
     private final Gauge expiring;
+    private final Metrics metrics;
     private final StateTelemetry state;
 
     /**
@@ -36,6 +38,7 @@ public final class ServerTelemetry implements Runnable {
      * @param lan supplies the members
      */
     public ServerTelemetry(Metrics metrics, String datacenter, Pool lan, ServerNode server) {
+        this.metrics = metrics;
         this.lan = lan;
         this.server = server;
         Label label = new Label("datacenter", datacenter);
@@ -73,6 +76,18 @@ public final class ServerTelemetry implements Runnable {
         waiting.set(server.watches().metrics().waiters());
         expiring.set(server.expiringSessions());
         state.collect(log.snapshot());
+        collectCaExpiry();
+    }
+
+    /** Only the leader of an initialized CA reports these gauges. */
+    private void collectCaExpiry() {
+        CaExpiry expiry = server.meshCa().expiry();
+        if (expiry != null) {
+            metrics.gauge("mesh.active-root-ca.expiry")
+                    .set((double) expiry.root().toSeconds());
+            metrics.gauge("mesh.active-signing-ca.expiry")
+                    .set((double) expiry.signing().toSeconds());
+        }
     }
 
     private static double withRole(List<Member> members, String role) {

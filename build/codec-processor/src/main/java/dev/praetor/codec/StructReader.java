@@ -44,7 +44,7 @@ final class StructReader {
                 mirror(record, TypeNames.FILTERABLE) != null,
                 strings(record, TypeNames.GO_STRUCT, "nilFields"),
                 strings(record, TypeNames.GO_STRUCT, "droppedKeys"),
-                components(record, "", "", ""));
+                components(record, "", "", "", false));
     }
 
     private String goType(TypeElement record) {
@@ -56,25 +56,34 @@ final class StructReader {
         return goName.indexOf('.') >= 0 ? goName : "structs." + goName;
     }
 
-    private List<Component> components(TypeElement record, String accessor, String localPrefix, String embeddedIn) {
+    private List<Component> components(
+            TypeElement record, String accessor, String localPrefix, String embeddedIn, boolean inSkipped) {
         List<Component> components = new ArrayList<>();
         for (RecordComponentElement component : record.getRecordComponents()) {
-            components.add(component(component, accessor, localPrefix, embeddedIn));
+            components.add(component(component, accessor, localPrefix, embeddedIn, inSkipped));
         }
         return components;
     }
 
     private Component component(
-            RecordComponentElement component, String accessor, String localPrefix, String embeddedIn) {
+            RecordComponentElement component,
+            String accessor,
+            String localPrefix,
+            String embeddedIn,
+            boolean inSkipped) {
         String name = component.getSimpleName().toString();
         String path = accessor + "." + name + "()";
         String local = localPrefix.isEmpty() ? name : localPrefix + TypeNames.capitalized(name);
+        boolean jsonSkip = inSkipped || mirror(component, TypeNames.JSON_SKIP) != null;
         if (mirror(component, TypeNames.INLINE) != null) {
             TypeElement embedded = (TypeElement) ((DeclaredType) component.asType()).asElement();
             boolean inGo = Boolean.parseBoolean(text(component, TypeNames.INLINE, "inGo"));
             String within = inGo ? embeddedIn + text(embedded, TypeNames.GO_STRUCT, "value") + "." : embeddedIn;
             return new Component(
-                    name, embedded.getQualifiedName().toString(), null, components(embedded, path, local, within));
+                    name,
+                    embedded.getQualifiedName().toString(),
+                    null,
+                    components(embedded, path, local, within, jsonSkip));
         }
         boolean nullable = has(component.asType(), TypeNames.NULLABLE)
                 || has(component.getAccessor().getReturnType(), TypeNames.NULLABLE);
@@ -92,7 +101,7 @@ final class StructReader {
                 mirror(component, TypeNames.OMIT_EMPTY) != null,
                 mirror(component, TypeNames.JSON_ONLY) != null,
                 mirror(component, TypeNames.CALLER_TOKEN) != null,
-                addition || mirror(component, TypeNames.JSON_SKIP) != null,
+                addition || jsonSkip,
                 mirror(component, TypeNames.JSON_FIRST) != null,
                 mirror(component, TypeNames.DURATION_STRING) != null,
                 mirror(component, TypeNames.SMALL_IS_SECONDS) != null,

@@ -9,6 +9,7 @@ import static dev.praetor.grpc.proto.Scalar.STRING;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.json.JsonNumber;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -49,6 +50,17 @@ public final class WellKnownTypes {
                     fields -> fields.field(1, "seconds", INT64).field(2, "nanos", INT32))
             .convert(Duration.class, WellKnownTypes::split, WellKnownTypes::join);
 
+    public static final MessageType<Instant> TIMESTAMP = new ProtoFile(
+                    "google/protobuf/timestamp.proto", "google.protobuf")
+            .message(
+                    "Timestamp",
+                    SecondsAndNanos.class,
+                    fields -> fields.field(1, "seconds", INT64).field(2, "nanos", INT32))
+            .convert(
+                    Instant.class,
+                    time -> new SecondsAndNanos(time.getEpochSecond(), time.getNano()),
+                    WellKnownTypes::instant);
+
     private static final EnumType NULL_VALUE = STRUCT_FILE.enumType("NullValue", "NULL_VALUE");
 
     private static final MessageType<Struct> STRUCT_RECORD =
@@ -71,6 +83,13 @@ public final class WellKnownTypes {
             STRUCT_RECORD.convert(Map.class, WellKnownTypes::toStruct, WellKnownTypes::fromStruct);
 
     private WellKnownTypes() {}
+
+    /** Clamps the time to the range of {@link Instant}. */
+    private static Instant instant(SecondsAndNanos time) {
+        return Instant.ofEpochSecond(
+                Math.clamp(time.seconds(), Instant.MIN.getEpochSecond(), Instant.MAX.getEpochSecond()),
+                Math.clamp(time.nanos(), 0, NANOS_PER_SECOND - 1));
+    }
 
     private static SecondsAndNanos split(Duration duration) {
         return duration.isNegative() && duration.getNano() > 0

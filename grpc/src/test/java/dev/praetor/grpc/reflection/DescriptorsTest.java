@@ -12,6 +12,7 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import dev.praetor.grpc.acl.AclProto;
+import dev.praetor.grpc.ca.CaProto;
 import dev.praetor.grpc.discovery.DiscoveryProto;
 import dev.praetor.grpc.dns.DnsProto;
 import dev.praetor.grpc.health.HealthProto;
@@ -41,6 +42,7 @@ final class DescriptorsTest {
 
     private static final List<Service> SERVICES = List.of(
             AclProto.SERVICE,
+            CaProto.SERVICE,
             DiscoveryProto.SERVICE,
             DnsProto.SERVICE,
             HealthProto.SERVICE,
@@ -143,7 +145,10 @@ final class DescriptorsTest {
             }
             try {
                 // Whatever decodes must encode to a valid message with only declared fields.
-                assertThat(DynamicMessage.parseFrom(descriptor, reencode(type, corrupt)).getUnknownFields().asMap()).isEmpty();
+                assertThat(DynamicMessage.parseFrom(descriptor, reencode(type, corrupt))
+                                .getUnknownFields()
+                                .asMap())
+                        .isEmpty();
             } catch (BadMessageException expected) {
                 rejected++;
             } catch (RuntimeException bug) {

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response with the active root and those that were recently rotated out.
+ * A response with the active root and the roots that were recently rotated out.
  *
  * @param trustDomain the host of every SPIFFE ID in the mesh, {@code <cluster ID>.consul}
  */

@@ -1,6 +1,6 @@
 package dev.praetor.server.ca;
 
-import java.time.Instant;
+import java.time.Duration;
 
-/** When the active root and the certificate that signs leaves expire. */
-public record CaExpiry(Instant root, Instant signing) {}
+/** The time until the active root and the certificate that signs leaves expire. */
+public record CaExpiry(Duration root, Duration signing) {}

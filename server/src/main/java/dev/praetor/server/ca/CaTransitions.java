@@ -23,6 +23,7 @@ import dev.praetor.server.ca.provider.ConfigValues;
 import dev.praetor.server.ca.provider.ProviderContext;
 import dev.praetor.server.ca.provider.Signer;
 import dev.praetor.server.ca.provider.Work;
+import dev.praetor.server.ca.vault.VaultProvider;
 import dev.praetor.server.settings.ConnectSettings;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.state.StateSnapshot;
@@ -164,6 +165,7 @@ final class CaTransitions {
         ConfigValues values = new ConfigValues(config.config());
         Supplier<CaProvider> factory = switch (config.provider()) {
             case CAConfiguration.CONSUL -> () -> new BuiltInProvider(values, context, tools::state);
+            case CAConfiguration.VAULT -> () -> new VaultProvider(values, context);
             case "aws-pca" ->
                 throw new RpcException(
                         "could not initialize provider: the aws-pca provider is not supported; use consul or vault");

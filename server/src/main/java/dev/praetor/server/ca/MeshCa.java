@@ -19,6 +19,7 @@ import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.settings.ConnectSettings;
 import dev.praetor.state.connect.CaTables;
+import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -102,8 +103,9 @@ public final class MeshCa implements LeaderTask {
         return authority == null
                 ? null
                 : new CaExpiry(
-                        authority.root().notAfter(),
-                        authority.signer().certificate().notAfter());
+                        Duration.between(tools.now(), authority.root().notAfter()),
+                        Duration.between(
+                                tools.now(), authority.signer().certificate().notAfter()));
     }
 
     private CaSigning signing() {

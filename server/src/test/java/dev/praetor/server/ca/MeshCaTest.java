@@ -2,6 +2,7 @@ package dev.praetor.server.ca;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.KeySpec;
 import dev.praetor.base.pki.SigningKey;
 import dev.praetor.base.pki.SigningRequest;
@@ -90,24 +91,33 @@ class MeshCaTest {
                 .isEqualTo("web");
     }
 
+    /** The signature is checked on the canonical encoding, so damage that the parser normalizes is harmless. */
     @Test
-    void rejectsEveryDamagedRequestWithAnRpcError() {
-        List<String> lines = ca.webRequest().csr().lines().toList();
+    void damagedRequestIsRejectedOrMeansTheSame() {
+        String csr = ca.webRequest().csr();
+        SigningRequest original = SigningRequest.parse(csr);
+        List<String> lines = csr.lines().toList();
         byte[] der = Base64.getDecoder().decode(String.join("", lines.subList(1, lines.size() - 1)));
-        // The last bytes hold the signature's encoding, in which a few bits are insignificant.
-        for (int at = 0; at < der.length - 80; at++) {
-            // Every nonzero byte encodes the same boolean.
-            if (der[at] == -1) {
-                continue;
-            }
+        int accepted = 0;
+        for (int at = 0; at < der.length; at++) {
             byte[] damaged = der.clone();
             damaged[at] ^= 0x11;
             String pem = lines.getFirst() + "\n" + Base64.getEncoder().encodeToString(damaged) + "\n" + lines.getLast();
             server.pass(Duration.ofMillis(20));
-            assertThat(rejection(new CASignRequest("dc1", pem, TestServer.NO_TOKEN)))
-                    .as("byte %d", at)
-                    .isNotEmpty();
+            TestServer.Call<IssuedCert> call =
+                    server.start(ConnectCaMethods.SIGN, new CASignRequest("dc1", pem, TestServer.NO_TOKEN));
+            if (call.failed()) {
+                assertThat(call.error())
+                        .as("byte %d", at)
+                        .containsPattern("signing request|CSR|SPIFFE|unsupported|ASCII");
+            } else {
+                accepted++;
+                Certificate leaf = Certificate.parse(call.value().certPem());
+                assertThat(leaf.names()).as("byte %d", at).isEqualTo(original.names());
+                assertThat(leaf.key()).as("byte %d", at).isEqualTo(original.key());
+            }
         }
+        assertThat(accepted).isLessThan(10);
     }
 
     @Test

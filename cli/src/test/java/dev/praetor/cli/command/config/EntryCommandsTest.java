@@ -182,14 +182,16 @@ class EntryCommandsTest {
             data_dir = "data"
             bind_addr = "127.0.0.1"
             retry_join = ["provider=example key=secret"]
-            connect { enabled = true }
+            connect { enable_serverless_plugin = true }
             """);
 
         Run run = Run.of(agent.address(), "validate", file.toString());
 
         assertThat(run.code()).isZero();
         assertThat(run.error())
-                .contains("connect.enabled has no effect", "retry_join entry \"provider=example\" has no effect")
+                .contains(
+                        "connect.enable_serverless_plugin has no effect",
+                        "retry_join entry \"provider=example\" has no effect")
                 .doesNotContain("secret");
     }
 

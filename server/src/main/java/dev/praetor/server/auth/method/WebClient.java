@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * An HTTP/1.1 client that opens a connection per request and follows no redirects. Responses are limited by
  * {@link #TIME} and {@link WebResponse#MAX_BODY_BYTES}. Errors use Go's wording. Blocking and thread-safe.
  */
-final class WebClient {
+public final class WebClient {
 
     static final Duration TIME = Duration.ofSeconds(30);
 
@@ -42,6 +42,7 @@ final class WebClient {
     private final ProxySettings proxies;
     private final SystemCas system;
     private final @Nullable List<X509Certificate> trusted;
+    private final String serverName;
     private @Nullable SSLSocketFactory tls;
 
     /**
@@ -52,6 +53,37 @@ final class WebClient {
         this.proxies = tools.proxies();
         this.system = tools.cas();
         this.trusted = trusted;
+        this.serverName = "";
+    }
+
+    /**
+     * Creates a client with its own TLS settings.
+     *
+     * @param tls null to trust the CAs of the system and the JDK
+     * @param serverName the name that the server's certificate must have; empty for the URL's host
+     */
+    public WebClient(Timers timers, ProxySettings proxies, @Nullable SSLSocketFactory tls, String serverName) {
+        this.timers = timers;
+        this.proxies = proxies;
+        this.system = SystemCas.of(System.getenv());
+        this.trusted = null;
+        this.tls = tls;
+        this.serverName = serverName;
+    }
+
+    /**
+     * Sends a request.
+     *
+     * @throws IOException if the URL is invalid or there is no response
+     */
+    public WebResponse call(String method, String url, Map<String, List<String>> headers, String body)
+            throws IOException {
+        try {
+            Url parsed = Url.parse(url);
+            return call(new WebRequest(method, parsed, parsed.authority(), headers, body));
+        } catch (MethodException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
+        }
     }
 
     /**
@@ -78,7 +110,7 @@ final class WebClient {
             byte[] bytes = encoded(request, proxy);
             Socket socket = proxy == null ? connect(url.host(), url.port(), deadline) : connect(proxy, url, deadline);
             if (url.isSecure()) {
-                socket = secure(socket, url.host(), deadline);
+                socket = secure(socket, serverName.isEmpty() ? url.host() : serverName, deadline);
             }
             socket.getOutputStream().write(bytes);
             return WebResponse.read(socket.getInputStream());

@@ -20,7 +20,7 @@ import java.util.zip.ZipException;
  * @param status the code and reason phrase, such as {@code 404 Not Found}
  * @param headers the first value of each header, by lowercase name
  */
-record WebResponse(int code, String status, Map<String, String> headers, byte[] body) {
+public record WebResponse(int code, String status, Map<String, String> headers, byte[] body) {
 
     /** The largest body in bytes, before and after decompression. */
     static final int MAX_BODY_BYTES = 1 << 20;
@@ -52,11 +52,11 @@ record WebResponse(int code, String status, Map<String, String> headers, byte[] 
         }
     }
 
-    String header(String name) {
+    public String header(String name) {
         return headers.getOrDefault(name, "");
     }
 
-    String text() {
+    public String text() {
         return new String(body, StandardCharsets.UTF_8);
     }
 

@@ -1,9 +1,6 @@
-package dev.praetor.grpc.discovery;
+package dev.praetor.grpc;
 
 import dev.praetor.base.reply.Outcome;
-import dev.praetor.grpc.Responder;
-import dev.praetor.grpc.RpcStatuses;
-import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.Permissions;
@@ -11,43 +8,41 @@ import dev.praetor.server.dispatch.HeldPermissions;
 import dev.praetor.server.route.StreamAdmission;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's stream of server lists. It survives changes to the token's permissions and ends when the token is
+ * A response stream that needs any token except the anonymous one. It survives changes to the token's permissions and ends when the token is
  * deleted or expires. Confined to the connection's event loop.
  */
-final class ServerStream implements HeldPermissions.EndListener {
+public final class AuthenticatedStream implements HeldPermissions.EndListener {
 
     private static final Status NO_TOKEN = new Status(
             Code.UNAUTHENTICATED,
             "An ACL token must be provided (via the `x-consul-token` metadata field) to call this endpoint");
 
-    private final ReadyServers servers;
     private final StreamAdmission admission;
     private final String token;
     private final Responder responder;
-    private final Consumer<List<ReadyServer>> listener;
+    private final Supplier<Runnable> feed;
     private final List<HeldPermissions> held = new ArrayList<>(1);
-    private boolean listening;
+    private @Nullable Runnable stopFeed;
     private boolean closed;
 
-    ServerStream(ReadyServers servers, StreamAdmission admission, String token, boolean wan, Responder responder) {
-        this.servers = servers;
+    /**
+     * Creates a stream.
+     *
+     * @param feed starts sending responses, and returns the action that stops it
+     */
+    public AuthenticatedStream(StreamAdmission admission, String token, Responder responder, Supplier<Runnable> feed) {
         this.admission = admission;
         this.token = token;
         this.responder = responder;
-        this.listener = list -> responder.send(message(list, wan));
-    }
-
-    private static byte[] message(List<ReadyServer> servers, boolean wan) {
-        return DiscoveryProto.RESPONSE.frame(new DiscoveryProto.WatchServersResponse(
-                servers.stream().map(server -> server.toMessage(wan)).toList()));
+        this.feed = feed;
     }
 
     /** Resolves the token and starts or continues the stream. */
-    void authorize() {
+    public void authorize() {
         admission
                 .admit("", token, this)
                 .whenDone(outcome -> responder.loop().execute(() -> {
@@ -69,9 +64,8 @@ final class ServerStream implements HeldPermissions.EndListener {
             responder.end(NO_TOKEN);
             return;
         }
-        if (!listening) {
-            listening = true;
-            servers.add(listener);
+        if (stopFeed == null) {
+            stopFeed = feed.get();
         }
     }
 
@@ -88,7 +82,9 @@ final class ServerStream implements HeldPermissions.EndListener {
     private void close() {
         closed = true;
         release();
-        servers.remove(listener);
+        if (stopFeed != null) {
+            stopFeed.run();
+        }
     }
 
     @Override

@@ -1,0 +1,47 @@
+package dev.praetor.cli.command.connect;
+
+import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.command.Command;
+import dev.praetor.cli.command.ScopedRequests;
+import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.format.Fields;
+import dev.praetor.cli.format.IndentedJson;
+import dev.praetor.cli.terminal.Terminal;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** {@code connect ca get-config}: shows the CA configuration. */
+public final class CaGetConfigCommand implements Command {
+
+    static final String PATH = "/v1/connect/ca/configuration";
+
+    private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 0);
+
+    @Override
+    public int run(List<String> arguments, Terminal terminal) {
+        ConsulClient agent = requests.connect(arguments, terminal);
+        if (agent == null) {
+            return 1;
+        }
+        try {
+            Object config =
+                    Fields.object(agent.get(requests.read(PATH, terminal)).json());
+            terminal.out().println(new String(IndentedJson.write(config, "\t"), StandardCharsets.UTF_8));
+            return 0;
+        } catch (ClientException e) {
+            terminal.error().println("Error querying CA configuration: " + e.getMessage());
+            return 1;
+        }
+    }
+
+    @Override
+    public String help() {
+        return requests.help("""
+            Usage: praetor connect ca get-config [options]
+
+              Prints the CA configuration as JSON, in a format that "connect ca set-config"
+              accepts. The output may contain a private key or a Vault token.\
+            """);
+    }
+}

@@ -1,0 +1,5 @@
+/** The gRPC service of the mesh CA. */
+@NullMarked
+package dev.praetor.grpc.ca;
+
+import org.jspecify.annotations.NullMarked;

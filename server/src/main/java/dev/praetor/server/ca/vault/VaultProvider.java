@@ -1,0 +1,260 @@
+package dev.praetor.server.ca.vault;
+
+import dev.praetor.base.go.GoDuration;
+import dev.praetor.base.pki.Certificate;
+import dev.praetor.base.pki.SigningRequest;
+import dev.praetor.base.pki.SubjectNames;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.connect.CAConfiguration;
+import dev.praetor.model.connect.CAConsulProviderState;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.TryAgainException;
+import dev.praetor.server.ca.provider.CaProvider;
+import dev.praetor.server.ca.provider.CommonSettings;
+import dev.praetor.server.ca.provider.ConfigValues;
+import dev.praetor.server.ca.provider.ProviderContext;
+import dev.praetor.server.ca.provider.Signer;
+import dev.praetor.server.ca.provider.Work;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The provider that keeps its keys in Vault: a root in one PKI mount, and the intermediate that signs leaves in another.
+ * It uses the same paths and role as Consul, so existing mounts and policies work. Thread-safe.
+ */
+public final class VaultProvider implements CaProvider {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.connect.ca.vault");
+    private static final String LEAF_ROLE = "leaf-cert";
+
+    private final VaultSettings settings;
+    private final ProviderContext context;
+    private final VaultClient client;
+    private final PkiMount rootMount;
+    private final PkiMount intermediateMount;
+
+    /**
+     * Creates the provider without contacting Vault.
+     *
+     * @throws RpcException if the settings are invalid
+     */
+    public VaultProvider(ConfigValues values, ProviderContext context) {
+        this.settings = VaultSettings.read(values);
+        this.context = context;
+        this.client = new VaultClient(settings, context.timers());
+        this.rootMount = new PkiMount(client, settings.root());
+        this.intermediateMount = new PkiMount(client, settings.intermediate());
+    }
+
+    @Override
+    public CommonSettings settings() {
+        return settings.common();
+    }
+
+    @Override
+    public Reply<Signer> openRoot() {
+        return Work.on(VaultClient.THREADS, () -> {
+            String rootPem = loadOrCreateRoot();
+            Certificate root = Certificate.parse(rootPem);
+            Certificate existing = prepareIntermediateMount();
+            if (existing != null && existing.isIssuedBy(root) && !CaProvider.isDueForRenewal(existing, context.now())) {
+                return new VaultSigner(rootPem, existing);
+            }
+            VaultResponse request = generateKey("intermediate");
+            Certificate signed = signWithRoot(request.text("data", "csr"), Map.of());
+            intermediateMount.install(signed, request.find("data", "key_id"));
+            return new VaultSigner(rootPem, signed);
+        });
+    }
+
+    /** Returns the root with its issuers. */
+    private String loadOrCreateRoot() throws IOException {
+        String root = rootMount.certificate();
+        if (root == null) {
+            String ttl = GoDuration.format(settings().rootTtl());
+            rootMount.create("Root CA of the service mesh", Map.of("max_lease_ttl", ttl, "default_lease_ttl", ttl));
+        }
+        if (root == null || root.isEmpty()) {
+            root = generateKey("root").text("data", "certificate");
+        }
+        String chain = rootMount.read("ca_chain").requireSuccess().body();
+        return (chain.isBlank() ? root : chain).strip() + "\n";
+    }
+
+    /** Mounts and configures the engine, and returns its current certificate, if any. */
+    private @Nullable Certificate prepareIntermediateMount() throws IOException {
+        Map<String, String> lease =
+                Map.of("max_lease_ttl", GoDuration.format(settings().intermediateTtl()));
+        String current = intermediateMount.certificate();
+        if (current == null) {
+            intermediateMount.create("Intermediate CA of the service mesh", lease);
+        } else {
+            optional(intermediateMount.manage("POST", "/tune", lease));
+        }
+        Map<String, Object> role = Map.of(
+                "allow_any_name",
+                true,
+                "allowed_uri_sans",
+                "spiffe://*",
+                "key_type",
+                "any",
+                "max_ttl",
+                GoDuration.format(settings().leafTtl()),
+                "no_store",
+                true,
+                "require_cn",
+                false);
+        intermediateMount.write("roles/" + LEAF_ROLE, role).requireSuccess();
+        optional(intermediateMount.write("config/auto-tidy", Map.of("enabled", true, "tidy_expired_issuers", true)));
+        return current == null || current.isEmpty() ? null : Certificate.parse(current);
+    }
+
+    /** Policies for mounts that Vault's operators manage do not allow these calls. */
+    private static void optional(VaultResponse response) {
+        if (!response.isSuccess()) {
+            LOG.atDebug()
+                    .addKeyValue("request", response.request())
+                    .addKeyValue("status", response.code())
+                    .log("skipped an optional Vault setting");
+        }
+    }
+
+    /** Generates the key of the {@code root} or {@code intermediate}. */
+    private VaultResponse generateKey(String kind) throws IOException {
+        Map<String, Object> body = Map.of(
+                "common_name", context.newCommonName(CAConfiguration.VAULT, context.primary()),
+                "uri_sans", context.authorityUri(),
+                "key_type", settings().key().type(),
+                "key_bits", (long) settings().key().bits());
+        return (kind.equals("root") ? rootMount : intermediateMount)
+                .write(kind + "/generate/internal", body)
+                .requireSuccess();
+    }
+
+    private Certificate signWithRoot(String csr, Map<String, Object> options) throws IOException {
+        Map<String, Object> body = new HashMap<>(options);
+        body.putAll(Map.of(
+                "csr",
+                csr,
+                "use_csr_values",
+                true,
+                "ttl",
+                GoDuration.format(settings().intermediateTtl())));
+        return rootMount.sign("root/sign-intermediate", body);
+    }
+
+    @Override
+    public Reply<Optional<Signer>> openIntermediate(String rootPem) {
+        return Work.on(
+                VaultClient.THREADS,
+                () -> Optional.ofNullable(prepareIntermediateMount())
+                        .<Signer>map(found -> new VaultSigner(rootPem, found)));
+    }
+
+    @Override
+    public Reply<Signer> newIntermediate(String rootPem, Function<String, Reply<Certificate>> primary) {
+        return Work.on(VaultClient.THREADS, () -> {
+                    VaultResponse request = generateKey("intermediate");
+                    return Map.entry(request.text("data", "csr"), request);
+                })
+                .then(request -> primary.apply(request.getKey())
+                        .then(signed -> Work.<Signer>on(VaultClient.THREADS, () -> {
+                            intermediateMount.install(signed, request.getValue().find("data", "key_id"));
+                            return new VaultSigner(rootPem, signed);
+                        })));
+    }
+
+    /** Unmounts the intermediate, unless the successor uses its path. The root is never removed. */
+    @Override
+    public void retire(CAConfiguration successor) {
+        if (successor.provider().equals(CAConfiguration.VAULT)) {
+            VaultSettings next = VaultSettings.read(new ConfigValues(successor.config()));
+            String path = settings.intermediate().path();
+            if (path.equals(next.intermediate().path())
+                    || path.equals(next.root().path())) {
+                return;
+            }
+        }
+        if (settings.intermediate().equals(settings.root())) {
+            return;
+        }
+        VaultClient.THREADS.execute(() -> {
+            try {
+                intermediateMount.manage("DELETE", "", null).requireSuccess();
+            } catch (IOException | RpcException failure) {
+                LOG.atWarn()
+                        .addKeyValue("error", failure.getMessage())
+                        .log("failed to unmount the previous intermediate CA");
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+
+    private final class VaultSigner implements Signer {
+
+        private final String rootPem;
+        private final Certificate certificate;
+
+        VaultSigner(String rootPem, Certificate certificate) {
+            this.rootPem = rootPem;
+            this.certificate = certificate;
+        }
+
+        @Override
+        public String rootPem() {
+            return rootPem;
+        }
+
+        @Override
+        public Certificate certificate() {
+            return certificate;
+        }
+
+        @Override
+        public @Nullable CAConsulProviderState state() {
+            return null;
+        }
+
+        /** Vault takes the names from the request, so an agent's placeholder trust domain stays, as with Consul. */
+        @Override
+        public Reply<Certificate> signLeaf(SigningRequest request, SubjectNames names) {
+            return Work.prefixed("error issuing cert: ", Work.on(VaultClient.THREADS, () -> {
+                Certificate leaf = intermediateMount.sign(
+                        "sign/" + LEAF_ROLE,
+                        Map.of(
+                                "csr",
+                                request.pem(),
+                                "ttl",
+                                GoDuration.format(settings().leafTtl())));
+                if (!leaf.isIssuedBy(certificate)) {
+                    throw new TryAgainException("the intermediate CA in Vault has changed and is not published yet");
+                }
+                return leaf;
+            }));
+        }
+
+        @Override
+        public Reply<Certificate> signIntermediate(SigningRequest request) {
+            return Work.on(VaultClient.THREADS, () -> signWithRoot(request.pem(), Map.of("max_path_length", 0L)));
+        }
+
+        @Override
+        public Reply<Certificate> crossSign(Certificate root) {
+            return Work.prefixed(
+                    "error having Vault cross-sign cert: ",
+                    Work.on(
+                            VaultClient.THREADS,
+                            () -> rootMount.sign("root/sign-self-issued", Map.of("certificate", root.pem()))));
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package dev.praetor.server.ca;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.connect.CARoot;
+import dev.praetor.model.connect.IssuedCert;
+import dev.praetor.model.connect.SpiffeId;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.server.TestServer;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.settings.PrimarySettings;
+import dev.praetor.server.settings.ServerSettings;
+import dev.praetor.state.connect.CaTables;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Runs a secondary datacenter's CA on one test server's log, with another test server as its primary. */
+class SecondaryCaTest {
+
+    private final TestServer primary = new TestServer();
+    private final TestServer secondary = new TestServer();
+    private final CaClient primaryCa = new CaClient(primary);
+    private boolean primaryIsUp = true;
+    private final MeshCa ca = new MeshCa(new CaTools(
+            settings(),
+            secondary.node.consensus(),
+            this::callPrimary,
+            secondary.clock,
+            secondary.timers,
+            Runnable::run));
+
+    private static ServerSettings settings() {
+        ServerSettings base = TestServer.settings();
+        return new ServerSettings(
+                "dc2",
+                new PrimarySettings(
+                        "dc2", "dc1", false, () -> "", base.primary().times()),
+                base.nodeName(),
+                base.nodeId(),
+                base.address(),
+                base.serverPort(),
+                base.grpcPort(),
+                base.grpcTlsPort(),
+                base.version(),
+                null,
+                true,
+                0,
+                1,
+                base.snapshots(),
+                base.autopilot(),
+                base.acl(),
+                base.timings(),
+                base.watches(),
+                List.of(),
+                base.connect());
+    }
+
+    private <Q, R> Reply<R> callPrimary(Method<Q, R> method, Q request) {
+        return primaryIsUp
+                ? primary.node.router().call(method, request, Caller.SELF).map(RpcResponse::value)
+                : Reply.failed(new RpcException("No path to datacenter"));
+    }
+
+    @AfterEach
+    void close() {
+        ca.stop();
+        secondary.close();
+        primary.close();
+    }
+
+    @Test
+    void renewsItsIntermediateAtHalfOfItsLifetime() throws GeneralSecurityException {
+        primaryCa.configure(Map.of("LeafCertTTL", "1h", "IntermediateCertTTL", "6h"));
+        assertThat(CaClient.trusts(primaryCa.activeRoot(), leaf())).isTrue();
+        String firstKey = activeRoot().signingKeyId();
+
+        passHours(2);
+        assertThat(activeRoot().signingKeyId()).isEqualTo(firstKey);
+        passHours(1);
+        assertThat(activeRoot().signingKeyId()).isNotEqualTo(firstKey);
+        passHours(7);
+        assertThat(activeRoot().intermediates()).as("without the expired ones").hasSize(2);
+        assertThat(CaClient.trusts(primaryCa.activeRoot(), leaf())).isTrue();
+    }
+
+    @Test
+    void followsARotationInThePrimary() throws GeneralSecurityException {
+        CARoot old = primaryCa.activeRoot();
+        leaf();
+        primaryCa.configure(Map.of("PrivateKeyBits", 384L));
+
+        assertThat(activeRoot().id()).isEqualTo(primaryCa.activeRoot().id());
+        assertThat(CaClient.trusts(old, leaf())).isTrue();
+        assertThat(CaClient.trusts(primaryCa.activeRoot(), leaf())).isTrue();
+    }
+
+    @Test
+    void newLeaderSignsWhileThePrimaryIsDown() throws GeneralSecurityException {
+        leaf();
+        ca.stop();
+        primaryIsUp = false;
+        assertThat(CaClient.trusts(primaryCa.activeRoot(), leaf())).isTrue();
+    }
+
+    @Test
+    void initializesWhenThePrimaryBecomesReachable() {
+        primaryIsUp = false;
+        ca.initialize().whenDone(_ -> {});
+        assertThat(CaTables.trustDomain(secondary.node.consensus().snapshot())).isNull();
+
+        primaryIsUp = true;
+        secondary.pass(Duration.ofSeconds(1));
+        assertThat(CaTables.trustDomain(secondary.node.consensus().snapshot()))
+                .isEqualTo(primaryCa.roots().trustDomain());
+    }
+
+    private void passHours(int hours) {
+        for (int hour = 0; hour < hours; hour++) {
+            primary.pass(Duration.ofHours(1));
+            secondary.pass(Duration.ofHours(1));
+        }
+    }
+
+    private CARoot activeRoot() {
+        return Objects.requireNonNull(
+                CaTables.activeRoot(secondary.node.consensus().snapshot()));
+    }
+
+    private IssuedCert leaf() {
+        secondary.pass(Duration.ofSeconds(1));
+        SpiffeId id = new SpiffeId.Service(primaryCa.roots().trustDomain(), "dc2", "web");
+        List<Outcome<IssuedCert>> outcomes = new ArrayList<>();
+        ca.sign(CaClient.request(id).csr(), Permissions.UNLIMITED).whenDone(outcomes::add);
+        return switch (outcomes.getFirst()) {
+            case Outcome.Success<IssuedCert>(IssuedCert leaf) -> leaf;
+            case Outcome.Failure<IssuedCert>(Throwable cause) -> throw new AssertionError(cause);
+        };
+    }
+}

@@ -1,0 +1,216 @@
+package dev.praetor.server.ca.vault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.time.SleepingTimers;
+import dev.praetor.model.connect.CARoot;
+import dev.praetor.model.connect.IssuedCert;
+import dev.praetor.model.connect.SpiffeId;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.ConnectCaMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.server.ServerNode;
+import dev.praetor.server.TestServer;
+import dev.praetor.server.ca.CaClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the provider against a real Vault in dev mode. */
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class VaultProviderTest {
+
+    private static final String ROOT_TOKEN = "test-root-token";
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final SleepingTimers timers = new SleepingTimers("test-timers");
+    private final List<Process> processes = new ArrayList<>();
+    private String address = "";
+    private ServerNode node;
+
+    @BeforeAll
+    void startVault(@TempDir Path directory) throws IOException {
+        String binary = System.getenv("VAULT_BINARY");
+        assumeTrue(binary != null, "VAULT_BINARY is not set");
+        String listen;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            listen = "127.0.0.1:" + free.getLocalPort();
+        }
+        address = "http://" + listen;
+        Path log = directory.resolve("vault.log");
+        processes.add(new ProcessBuilder(
+                        binary,
+                        "server",
+                        "-dev",
+                        "-dev-no-store-token",
+                        "-dev-root-token-id=" + ROOT_TOKEN,
+                        "-dev-listen-address=" + listen)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start());
+        await().atMost(Duration.ofMinutes(1)).until(() -> Files.readString(log).contains("Root Token:"));
+    }
+
+    @AfterAll
+    void stopVault() throws InterruptedException {
+        for (Process process : processes) {
+            process.destroyForcibly().waitFor();
+        }
+        http.close();
+        timers.close();
+    }
+
+    @BeforeEach
+    void startServer() {
+        node = ServerNode.start(TestServer.settings(), timers, (message, cause) -> {
+            throw new AssertionError(message, cause);
+        });
+        await().until(() -> node.consensus().leadership().leading());
+    }
+
+    @AfterEach
+    void stopServer() {
+        node.close();
+    }
+
+    @Test
+    void rotatesFromTheBuiltInProviderThroughTwoVaultRootsAndBack() throws Exception {
+        assertRotates("vault", settings("root-a", "signing", Map.of("Token", ROOT_TOKEN)));
+        assertThat(activeRoot().name()).isEqualTo("Vault CA Primary Cert");
+        // The same intermediate mount must switch to the new root.
+        assertRotates(
+                "vault",
+                settings(
+                        "root-b",
+                        "signing",
+                        Map.of("Token", ROOT_TOKEN, "PrivateKeyType", "rsa", "PrivateKeyBits", 2048L)));
+        assertRotates("consul", Map.of());
+        await().until(() -> !vault("GET", "sys/mounts", "").contains("\"signing/\""));
+        assertThat(vault("GET", "sys/mounts", "")).contains("\"root-a/\"", "\"root-b/\"");
+    }
+
+    @Test
+    void logsInAgainWhenItsTokenIsRevoked(@TempDir Path directory) throws Exception {
+        vault(
+                "PUT",
+                "sys/policies/acl/all",
+                "{\"policy\": \"path \\\"*\\\" { capabilities = [\\\"create\\\", \\\"read\\\", \\\"update\\\","
+                        + " \\\"sudo\\\"] }\"}");
+        vault("POST", "sys/auth/apps", "{\"type\": \"approle\"}");
+        vault("POST", "auth/apps/role/mesh", "{\"token_policies\": \"all\", \"role_id\": \"mesh-role\"}");
+        vault("POST", "auth/apps/role/mesh/custom-secret-id", "{\"secret_id\": \"mesh-secret\"}");
+        Map<String, Object> files = Map.of(
+                "role_id_file_path",
+                        Files.writeString(directory.resolve("role"), "mesh-role\n")
+                                .toString(),
+                "secret_id_file_path",
+                        Files.writeString(directory.resolve("secret"), "mesh-secret\n")
+                                .toString());
+        configure(
+                "vault",
+                settings(
+                        "root-c",
+                        "signing-c",
+                        Map.of("AuthMethod", Map.of("Type", "approle", "MountPath", "apps", "Params", files))));
+
+        vault("PUT", "sys/leases/revoke-prefix/auth/apps", "{\"sync\": true}");
+        assertThat(CaClient.trusts(activeRoot(), leaf())).isTrue();
+    }
+
+    @Test
+    void renewsItsToken() throws Exception {
+        vault("POST", "auth/token/create", "{\"id\": \"periodic\", \"period\": \"10s\"}");
+        configure("vault", settings("root-d", "signing-d", Map.of("Token", "periodic")));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> vault("POST", "auth/token/lookup", "{\"token\": \"periodic\"}")
+                        .contains("last_renewal_time"));
+    }
+
+    @Test
+    void keepsTheCurrentRootIfVaultRejectsTheToken() {
+        CARoot before = activeRoot();
+        assertThatThrownBy(() -> configure("vault", settings("root-e", "signing-e", Map.of("Token", "wrong-secret"))))
+                .hasMessageContaining("Vault returned 403")
+                .hasMessageNotContaining("wrong-secret");
+        assertThat(activeRoot()).isEqualTo(before);
+    }
+
+    private void assertRotates(String provider, Map<String, Object> settings) throws GeneralSecurityException {
+        CARoot old = activeRoot();
+        configure(provider, settings);
+        IssuedCert leaf = leaf();
+        assertThat(activeRoot().id()).isNotEqualTo(old.id());
+        assertThat(CaClient.trusts(activeRoot(), leaf)).as("new root").isTrue();
+        assertThat(CaClient.trusts(old, leaf)).as("old root").isTrue();
+    }
+
+    private Map<String, Object> settings(String root, String intermediate, Map<String, Object> others) {
+        Map<String, Object> settings = new HashMap<>(others);
+        settings.putAll(Map.of("Address", address, "RootPKIPath", root, "IntermediatePKIPath", intermediate));
+        return settings;
+    }
+
+    private void configure(String provider, Map<String, Object> settings) {
+        call(ConnectCaMethods.CONFIGURATION_SET, CaClient.configuration(provider, settings, false));
+    }
+
+    private CARoot activeRoot() {
+        return Objects.requireNonNull(
+                call(ConnectCaMethods.ROOTS, CaClient.READ).active());
+    }
+
+    private IssuedCert leaf() {
+        String trustDomain = call(ConnectCaMethods.ROOTS, CaClient.READ).trustDomain();
+        return call(ConnectCaMethods.SIGN, CaClient.request(new SpiffeId.Service(trustDomain, "dc1", "web")));
+    }
+
+    private <Q, R> R call(Method<Q, R> method, Q request) {
+        CompletableFuture<R> result = new CompletableFuture<>();
+        node.router().call(method, request, Caller.SELF).whenDone(outcome -> {
+            switch (outcome) {
+                case Outcome.Success<RpcResponse<R>>(RpcResponse<R> response) -> result.complete(response.value());
+                case Outcome.Failure<RpcResponse<R>>(Throwable cause) -> result.completeExceptionally(cause);
+            }
+        });
+        return result.join();
+    }
+
+    private String vault(String method, String path, String body) throws IOException, InterruptedException {
+        HttpResponse<String> response = http.send(
+                HttpRequest.newBuilder(URI.create(address + "/v1/" + path))
+                        .header("X-Vault-Token", ROOT_TOKEN)
+                        .method(method, HttpRequest.BodyPublishers.ofString(body))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 204);
+        return response.body();
+    }
+}
