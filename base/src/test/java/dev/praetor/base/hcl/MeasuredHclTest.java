@@ -36,7 +36,8 @@ class MeasuredHclTest {
         try (InputStream in = Objects.requireNonNull(MeasuredHclTest.class.getResourceAsStream(name))) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             return Stream.of(text.split("\n", -1))
-                    .filter(row -> !row.isEmpty() && !row.startsWith("# Texts") && !row.startsWith("# Values"));
+                    .filter(row ->
+                            !row.isEmpty() && !row.startsWith("# Invalid HCL") && !row.startsWith("# Valid HCL"));
         }
     }
 
@@ -78,7 +79,7 @@ class MeasuredHclTest {
         assertThatThrownBy(() -> Hcl.parse(bytes(row, 0)))
                 .isInstanceOf(HclException.class)
                 .extracting(error ->
-                        error.getMessage().replaceAll("(?s) \\(line \\d+, column \\d+\\)$|; text needs .*", ""))
+                        error.getMessage().replaceAll("(?s) \\(line \\d+, column \\d+\\)$|; strings need .*", ""))
                 .isEqualTo(text(row));
     }
 
