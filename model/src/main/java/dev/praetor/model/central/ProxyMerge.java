@@ -3,6 +3,7 @@ package dev.praetor.model.central;
 import dev.praetor.model.catalog.AccessLogsConfig;
 import dev.praetor.model.catalog.ConnectProxyConfig;
 import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
+import dev.praetor.model.catalog.EnvoyExtension;
 import dev.praetor.model.catalog.ExposeConfig;
 import dev.praetor.model.catalog.MeshGatewayConfig;
 import dev.praetor.model.catalog.MeshGatewayConfigCodec;
@@ -44,7 +45,7 @@ final class ProxyMerge {
                                 : mergeDeep(proxy.config(), defaults.proxyConfig()))
                 .expose(merge(proxy.expose(), defaults.expose()))
                 .accessLogs(merge(proxy.accessLogs(), defaults.accessLogs()))
-                .envoyExtensions(defaults.envoyExtensions())
+                .envoyExtensions(withoutVersions(defaults.envoyExtensions()))
                 .meshGateway(merge(proxy.meshGateway(), defaults.meshGateway()))
                 .mode(mode)
                 .transparentProxy(merge(proxy.transparentProxy(), defaults.transparentProxy()))
@@ -80,6 +81,15 @@ final class ProxyMerge {
                 merge(value.path(), fallback.path()),
                 merge(value.jsonFormat(), fallback.jsonFormat()),
                 merge(value.textFormat(), fallback.textFormat()));
+    }
+
+    /** Consul drops the version constraints here, so existing configurations rely on their having no effect. */
+    private static @Nullable List<EnvoyExtension> withoutVersions(@Nullable List<EnvoyExtension> extensions) {
+        return extensions == null
+                ? null
+                : extensions.stream()
+                        .map(each -> new EnvoyExtension(each.name(), each.required(), each.arguments(), "", ""))
+                        .toList();
     }
 
     /** A transparent proxy also gets an upstream for each central setting that none of its own upstreams matches. */
@@ -141,7 +151,7 @@ final class ProxyMerge {
     }
 
     /** Reads the mode from a map, or from the list of one map that an HCL block decodes to. */
-    private static MeshGatewayConfig gateway(Map<String, Object> config) {
+    static MeshGatewayConfig gateway(Map<String, Object> config) {
         Object value = config.get(UpstreamDefaults.MESH_GATEWAY);
         if ((value instanceof List<?> blocks && blocks.size() == 1 ? blocks.getFirst() : value)
                 instanceof Map<?, ?> fields) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedType;
@@ -65,7 +66,9 @@ class CodecRoundTripTest {
     /** Records that hold config entries have kind-dependent encodings, with hand-written codecs and their own test. */
     private static boolean holdsEntries(Class<?> type) {
         return Stream.of(type.getRecordComponents())
-                .anyMatch(component -> component.getGenericType().getTypeName().contains(ConfigEntry.class.getName()));
+                .map(component -> component.getGenericType().getTypeName())
+                .anyMatch(name -> name.contains(ConfigEntry.class.getName())
+                        || name.contains(ConfigEntryRequest.class.getName()));
     }
 
     @Test

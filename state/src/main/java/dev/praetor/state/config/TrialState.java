@@ -40,6 +40,7 @@ public final class TrialState {
         }
     }
 
+    /** Returns the state after the writes. Services that they add have no virtual IP yet. */
     public StateSnapshot snapshot() {
         return StateSnapshot.of(base.index() + 1, base.offset(), base.floor(), transaction.freeze());
     }

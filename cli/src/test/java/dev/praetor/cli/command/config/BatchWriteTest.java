@@ -1,6 +1,7 @@
 package dev.praetor.cli.command.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.praetor.cli.fixture.DevAgent;
 import dev.praetor.cli.fixture.Run;
@@ -119,6 +120,43 @@ class BatchWriteTest {
                         "3.hcl (service-router/slow): RequestTimeout",
                         "4.hcl (service-intentions/slow): requests from \"web\" that match none");
         assertThat(stored("slow")).startsWith("Config entry not found");
+    }
+
+    @Test
+    void dryRunShowsTheProxiesThatWouldChange() throws IOException {
+        write("-atomic", defaults("cart", "http"), "Kind='service-resolver' Name='cart' ConnectTimeout='8s'");
+        registerProxy("shop", "cart");
+        registerProxy("blog", "comments");
+
+        String timeout = write("-dry-run", "Kind='service-resolver' Name='cart' ConnectTimeout='9s'")
+                .out();
+        String protocol = write("-dry-run", defaults("cart", "tcp")).out();
+
+        assertThat(timeout)
+                .containsSubsequence(
+                        "Proxy shop-proxy of shop", "update cluster cart.default.dc1.internal.", "connect_timeout")
+                .contains("2 checked, 1 would change, 0 would close connections");
+        assertThat(protocol)
+                .contains("update listener cart:127.0.0.1:9191 (closes connections)", "1 would close connections")
+                .doesNotContain("blog");
+    }
+
+    private void registerProxy(String service, String upstream) {
+        agent.put("/v1/agent/service/register", """
+            {"Kind": "connect-proxy", "Name": "%s-proxy", "Port": 21000, "Proxy": {"DestinationServiceName": "%s",
+             "LocalServicePort": 80, "Upstreams": [{"DestinationName": "%s", "LocalBindPort": 9191}]}}
+            """.formatted(service, service, upstream));
+        await().until(() -> agent.get("/v1/catalog/connect/" + service).contains(upstream));
+    }
+
+    @Test
+    void warnsAboutAChainThatDoesNotCompile() throws IOException {
+        Run run = write(
+                "-dry-run",
+                "Kind='service-resolver' Name='a' Redirect { Service='b' Peer='p' }",
+                "Kind='service-resolver' Name='b' Redirect { Service='a' }");
+
+        assertThat(run.error()).contains("proxies cannot use the discovery chain: detected circular resolver redirect");
     }
 
     @Test

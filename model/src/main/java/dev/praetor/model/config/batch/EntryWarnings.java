@@ -1,6 +1,9 @@
 package dev.praetor.model.config.batch;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.model.chain.ChainCompiler;
+import dev.praetor.model.chain.ChainException;
+import dev.praetor.model.chain.ChainOverrides;
 import dev.praetor.model.config.EntryLookup;
 import dev.praetor.model.config.chain.ServiceResolverConfigEntry;
 import dev.praetor.model.config.chain.ServiceRoute;
@@ -8,12 +11,14 @@ import dev.praetor.model.config.chain.ServiceRouteDestination;
 import dev.praetor.model.config.chain.ServiceRouteDestinationCodec;
 import dev.praetor.model.config.chain.ServiceRouteHTTPMatch;
 import dev.praetor.model.config.chain.ServiceRouterConfigEntry;
+import dev.praetor.model.config.chain.ServiceSplitterConfigEntry;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.config.entry.UpstreamConfiguration;
 import dev.praetor.model.config.intention.IntentionHTTPPermission;
 import dev.praetor.model.config.intention.IntentionPermission;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -28,12 +33,27 @@ public final class EntryWarnings {
     private EntryWarnings() {}
 
     /**
-     * Returns the warnings for an entry. They mention only the entry's own service and those that it links to.
+     * Returns the warnings for an entry.
      *
      * @param entries the configuration after the write
      * @param defaultAllow whether a request that matches no intention is allowed
      */
     public static List<String> of(ConfigEntry entry, EntryLookup entries, boolean defaultAllow) {
+        List<String> warnings = new ArrayList<>(ineffectiveSettings(entry, entries, defaultAllow));
+        if (entry instanceof ServiceRouterConfigEntry
+                || entry instanceof ServiceSplitterConfigEntry
+                || entry instanceof ServiceResolverConfigEntry) {
+            // Validation accepts chains that are too large, and some cycles through a peer.
+            try {
+                ChainCompiler.compile(entries, entry.name(), "dc1", "", ChainOverrides.NONE);
+            } catch (ChainException invalid) {
+                warnings.add("proxies cannot use the discovery chain: " + invalid.text());
+            }
+        }
+        return warnings;
+    }
+
+    private static List<String> ineffectiveSettings(ConfigEntry entry, EntryLookup entries, boolean defaultAllow) {
         return switch (entry) {
             case ServiceRouterConfigEntry router -> ignoredTimeouts(router, entries, _ -> true);
             case ServiceResolverConfigEntry resolver -> {

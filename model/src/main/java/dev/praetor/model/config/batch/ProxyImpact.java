@@ -12,7 +12,4 @@ import org.jspecify.annotations.Nullable;
  * @param skipped the number of proxies that were not compared, because of a limit
  */
 @GoStruct("ProxyImpact")
-public record ProxyImpact(@Nullable List<ProxyChange> proxies, int checked, int skipped) {
-
-    public static final ProxyImpact NONE = new ProxyImpact(List.of(), 0, 0);
-}
+public record ProxyImpact(@Nullable List<ProxyChange> proxies, int checked, int skipped) {}

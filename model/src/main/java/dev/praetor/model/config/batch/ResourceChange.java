@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A change to one Envoy resource.
  *
- * @param type {@code cluster}, {@code endpoints}, {@code listener} or {@code routes}
+ * @param type {@code cluster}, {@code endpoints}, {@code listener} or {@code route}
  * @param change {@code add}, {@code update} or {@code remove}
  * @param fields the paths of the first fields that an update changes; never their values, which may be secret
  * @param closesConnections whether Envoy would drain and close established connections

@@ -16,10 +16,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The permissions required to read and write each kind of config entry (http-api.md section 2.8.1). */
-final class EntryPermissions {
+public final class EntryPermissions {
 
     /** Filters out the entries that the caller cannot read. */
-    static final AclFilter<List<ConfigEntry>> VISIBLE = new AclFilter<>(
+    public static final AclFilter<List<ConfigEntry>> VISIBLE = new AclFilter<>(
             List.of(Resource.SERVICE, Resource.INTENTION, Resource.MESH),
             (permissions, entries) ->
                     Filters.keep(entries, entry -> mayRead(permissions, EntryKind.of(entry), entry.name())));

@@ -1,12 +1,14 @@
 package dev.praetor.server.endpoint.config;
 
 import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.ListServiceInstances;
+import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.config.GetConfigEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +55,7 @@ public final class StoredNames {
         if (permissions.authorizer().allowsAll(Resource.SERVICE, Access.READ)) {
             return true;
         }
-        return mayReadLinked(permissions, service, state)
+        return mayReadLinked(permissions.authorizer(), service, state)
                 && allowsRegistered(permissions, Resource.SERVICE, Access.READ, service, state);
     }
 
@@ -62,20 +64,24 @@ public final class StoredNames {
      * caller already knows.
      */
     static void requireRead(Permissions permissions, String service, StateSnapshot state) {
-        ConfigEntry router = new GetConfigEntry(EntryKind.SERVICE_ROUTER.text(), service)
-                .run(state)
-                .value();
-        if (!mayReadLinked(permissions, service, state)
-                || (router != null && !permissions.allows(Resource.SERVICE, Access.READ, router.name()))) {
+        if (!mayRead(permissions.authorizer(), service, state)) {
             throw permissions.denied(Resource.SERVICE, Access.READ, service);
         }
     }
 
-    private static boolean mayReadLinked(Permissions permissions, String service, StateSnapshot state) {
+    /** Whether a token may read a service and the entries that its name reaches. */
+    public static boolean mayRead(Authorizer caller, String service, StateSnapshot state) {
+        ConfigEntry router = ConfigTables.lookup(state).router(service);
+        return caller.allows(Resource.SERVICE, Access.READ, service)
+                && (router == null || caller.allows(Resource.SERVICE, Access.READ, router.name()))
+                && mayReadLinked(caller, service, state);
+    }
+
+    private static boolean mayReadLinked(Authorizer caller, String service, StateSnapshot state) {
         for (EntryKind kind : LINKED) {
             ConfigEntry stored =
                     new GetConfigEntry(kind.text(), service).run(state).value();
-            if (stored != null && !permissions.allows(Resource.SERVICE, Access.READ, stored.name())) {
+            if (stored != null && !caller.allows(Resource.SERVICE, Access.READ, stored.name())) {
                 return false;
             }
         }

@@ -1,0 +1,97 @@
+package dev.praetor.mesh.dryrun;
+
+import dev.praetor.envoy.resource.Evaluator;
+import dev.praetor.envoy.resource.Manifest;
+import dev.praetor.envoy.resource.Resource;
+import dev.praetor.envoy.resource.ResourceKey;
+import dev.praetor.envoy.resource.ResourceType;
+import dev.praetor.envoy.resource.UnavailableException;
+import dev.praetor.envoy.sidecar.Sidecar;
+import dev.praetor.model.config.batch.ProxyChange;
+import dev.praetor.model.config.batch.ResourceChange;
+import dev.praetor.state.catalog.ServiceInstance;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the resources of proxies in two states and compares them. Used by one thread. */
+final class ProxyComparison {
+
+    private final Evaluator before;
+    private final Evaluator after;
+
+    ProxyComparison(SnapshotInputs before, SnapshotInputs after) {
+        this.before = new Evaluator(before::get);
+        this.after = new Evaluator(after::get);
+    }
+
+    /** A proxy's resources in one state, and the reasons for those that are missing. */
+    private record Version(Evaluator values, Manifest manifest, Set<String> problems) {
+
+        static Version of(Evaluator values, Sidecar proxy) {
+            Manifest manifest;
+            try {
+                manifest = values.get(proxy);
+            } catch (UnavailableException e) {
+                manifest = new Manifest(
+                        Map.of(), Set.of(ResourceType.values()), List.of(new Manifest.Problem(e.getMessage(), false)));
+            }
+            Set<String> problems = new LinkedHashSet<>();
+            manifest.problems().forEach(problem -> problems.add(problem.message()));
+            return new Version(values, manifest, problems);
+        }
+
+        @Nullable
+        Resource resource(ResourceType type, String name) {
+            ResourceKey key = manifest.resources(type).get(name);
+            try {
+                return key == null ? null : values.get(key);
+            } catch (UnavailableException e) {
+                problems.add(e.getMessage());
+                return null;
+            }
+        }
+
+        /** A proxy keeps the last version of a resource that has failed. */
+        boolean removes(ResourceType type, String name) {
+            return !manifest.resources(type).containsKey(name)
+                    && !manifest.incomplete().contains(type);
+        }
+    }
+
+    /** Returns the changes to a sidecar proxy, or null if there are none. */
+    @Nullable
+    ProxyChange compare(ServiceInstance proxy) {
+        Sidecar sidecar = new Sidecar(proxy.node(), proxy.service().id());
+        Version from = Version.of(before, sidecar);
+        Version to = Version.of(after, sidecar);
+        List<ResourceChange> changes = new ArrayList<>();
+        for (ResourceType type : ResourceType.values()) {
+            Set<String> names = new TreeSet<>(from.manifest().resources(type).keySet());
+            names.addAll(to.manifest().resources(type).keySet());
+            for (String name : names) {
+                Resource current = from.resource(type, name);
+                Resource next = to.resource(type, name);
+                if (!Objects.equals(current, next) && (next != null || to.removes(type, name))) {
+                    changes.add(ResourceDiff.of(type, name, current, next));
+                }
+            }
+        }
+        List<String> problems = to.problems().stream()
+                .filter(problem -> !from.problems().contains(problem))
+                .toList();
+        return changes.isEmpty() && problems.isEmpty()
+                ? null
+                : new ProxyChange(
+                        proxy.node(),
+                        proxy.service().id(),
+                        proxy.service().proxy().destinationServiceName(),
+                        changes,
+                        problems);
+    }
+}

@@ -1,0 +1,78 @@
+package dev.praetor.mesh.dryrun;
+
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.config.batch.ProxyChange;
+import dev.praetor.model.config.batch.ProxyImpact;
+import dev.praetor.server.endpoint.config.ImpactAnalyzer;
+import dev.praetor.server.endpoint.config.StoredNames;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.CatalogTables;
+import dev.praetor.state.catalog.ServiceInstance;
+import dev.praetor.state.table.Scope;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** Compares the Envoy resources of the datacenter's sidecar proxies before and after a write. */
+public final class SidecarImpact implements ImpactAnalyzer {
+
+    private static final int MAX_PROXIES = 1000;
+    private static final int MAX_RESOURCE_CHANGES = 5000;
+
+    @Override
+    public ProxyImpact compare(StateSnapshot before, StateSnapshot after, Environment environment, Authorizer caller) {
+        List<ServiceInstance> proxies = before
+                .table(CatalogTables.SERVICES)
+                .rows(CatalogTables.SERVICES_BY_DESTINATION)
+                .prefix(Scope.LOCAL.prefix())
+                .toList()
+                .stream()
+                .filter(instance ->
+                        instance.service().kind().equals("connect-proxy") && mayRead(caller, instance, before))
+                .toList();
+        ProxyComparison comparison = new ProxyComparison(
+                new SnapshotInputs(before, before, environment, caller),
+                new SnapshotInputs(after, before, environment, caller));
+        List<ProxyChange> changes = new ArrayList<>();
+        int checked = 0;
+        int resources = 0;
+        for (ServiceInstance proxy : oneOfEachServiceFirst(proxies)) {
+            if (checked == MAX_PROXIES || resources >= MAX_RESOURCE_CHANGES) {
+                break;
+            }
+            checked++;
+            ProxyChange change = comparison.compare(proxy);
+            if (change != null) {
+                changes.add(change);
+                resources += Objects.requireNonNull(change.resources()).size();
+            }
+        }
+        changes.sort(Comparator.comparing(ProxyChange::service)
+                .thenComparing(ProxyChange::node)
+                .thenComparing(ProxyChange::id));
+        return new ProxyImpact(changes, checked, proxies.size() - checked);
+    }
+
+    private static boolean mayRead(Authorizer caller, ServiceInstance proxy, StateSnapshot state) {
+        return caller.allows(Resource.NODE, Access.READ, proxy.node())
+                && caller.allows(Resource.SERVICE, Access.READ, proxy.service().service())
+                && StoredNames.mayRead(caller, proxy.service().proxy().destinationServiceName(), state);
+    }
+
+    /** A service's proxies usually change alike, so this order shows the most within the limits. */
+    private static List<ServiceInstance> oneOfEachServiceFirst(List<ServiceInstance> proxies) {
+        Set<String> services = new HashSet<>();
+        List<ServiceInstance> first = new ArrayList<>();
+        List<ServiceInstance> others = new ArrayList<>();
+        for (ServiceInstance proxy : proxies) {
+            (services.add(proxy.service().proxy().destinationServiceName()) ? first : others).add(proxy);
+        }
+        first.addAll(others);
+        return first;
+    }
+}

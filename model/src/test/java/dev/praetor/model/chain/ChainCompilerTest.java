@@ -1,0 +1,109 @@
+package dev.praetor.model.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.praetor.model.config.EntryLookup;
+import dev.praetor.model.config.chain.ServiceSplit;
+import dev.praetor.model.config.chain.ServiceSplitterConfigEntryBuilder;
+import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.config.entry.HTTPHeaderModifiers;
+import dev.praetor.model.config.entry.ProxyConfigEntryBuilder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The recorded transcripts cover the common chains. This covers what they lack. */
+class ChainCompilerTest {
+
+    private static final ConfigEntry HTTP = new ProxyConfigEntryBuilder()
+            .name("global")
+            .config(Map.of("protocol", "http"))
+            .build();
+
+    private static CompiledDiscoveryChain compile(List<ConfigEntry> entries, String service) {
+        return ChainCompiler.compile(EntryLookup.of(entries), service, "dc1", "td.consul", ChainOverrides.NONE);
+    }
+
+    private static ConfigEntry splitter(String name, ServiceSplit... splits) {
+        return new ServiceSplitterConfigEntryBuilder()
+                .name(name)
+                .splits(List.of(splits))
+                .build();
+    }
+
+    private static ServiceSplit split(float weight, String service, @Nullable HTTPHeaderModifiers headers) {
+        return new ServiceSplit(weight, service, "", "", "", headers, headers);
+    }
+
+    /** The hashes come from a real Consul. */
+    @ParameterizedTest
+    @CsvSource({
+        "none, '', 0, fc9afadf",
+        "local, '', 0, c225dc1c",
+        "remote, '', 0, dd412229",
+        "'', '', 2000, 2eacfe57",
+        "'', http, 1500, 26038a9f",
+        "'', http, 3000, d98e853e",
+        "'', tcp, 2000, 2eacfe57",
+        "'', tcp, 5000, ''"
+    })
+    void hashesTheOverridesThatChangeTheChain(String mode, String protocol, long millis, String hash) {
+        ChainOverrides overrides = new ChainOverrides(mode, protocol, Duration.ofMillis(millis));
+
+        assertThat(ChainCompiler.compile(EntryLookup.of(List.of()), "web", "dc1", "td.consul", overrides)
+                        .customizationHash())
+                .isEqualTo(hash);
+    }
+
+    @Test
+    void mergesTheHeadersOfNestedSplits() {
+        HTTPHeaderModifiers outer = new HTTPHeaderModifiers(null, Map.of("x", "outer"), List.of("a"));
+        HTTPHeaderModifiers inner = new HTTPHeaderModifiers(Map.of("y", "1"), Map.of("x", "inner"), List.of("b", "a"));
+        CompiledDiscoveryChain chain = compile(
+                List.of(HTTP, splitter("a", split(33.33f, "b", outer)), splitter("b", split(50, "c", inner))), "a");
+
+        assertThat(chain.node(chain.startNode()).splits())
+                .containsExactly(new DiscoverySplit(
+                        new ServiceSplit(
+                                50,
+                                "c",
+                                "",
+                                "",
+                                "",
+                                new HTTPHeaderModifiers(Map.of("y", "1"), Map.of("x", "inner"), List.of("a", "b")),
+                                new HTTPHeaderModifiers(Map.of("y", "1"), Map.of("x", "outer"), List.of("b", "a"))),
+                        16.67f,
+                        "resolver:c.default.default.dc1"));
+    }
+
+    @Test
+    void rejectsAChainOfExponentialSize() {
+        List<ConfigEntry> entries = new ArrayList<>(List.of(HTTP));
+        for (int level = 0; level < 100; level++) {
+            entries.add(splitter("a" + level, split(50, "a" + (level + 1), null), split(50, "b" + (level + 1), null)));
+            entries.add(splitter("b" + level, split(50, "a" + (level + 1), null), split(50, "b" + (level + 1), null)));
+        }
+
+        assertThat(ChainCompiler.validate(EntryLookup.of(entries), "a0").routes())
+                .isTrue();
+        assertThatThrownBy(() -> compile(entries, "a0"))
+                .isInstanceOf(ChainException.class)
+                .hasMessageContaining("limit of 8 MiB");
+    }
+
+    @Test
+    void followsDeepNestingWithoutRecursion() {
+        List<ConfigEntry> entries = new ArrayList<>(List.of(HTTP));
+        for (int level = 0; level < 10_000; level++) {
+            entries.add(splitter("s" + level, split(100, "s" + (level + 1), null)));
+        }
+
+        assertThat(compile(entries, "s0").targets()).containsOnlyKeys("s10000.default.default.dc1");
+    }
+}
