@@ -7,6 +7,7 @@ import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.UiConfig;
+import dev.praetor.agent.connect.MeshCertificates;
 import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.DnsSettingsFactory;
 import dev.praetor.agent.dns.edge.DnsServer;
@@ -26,6 +27,8 @@ import dev.praetor.agent.http.handler.agent.Leave;
 import dev.praetor.agent.http.handler.agent.LocalApi;
 import dev.praetor.agent.http.handler.coordinate.CoordinateEndpoints;
 import dev.praetor.agent.http.handler.event.EventEndpoints;
+import dev.praetor.agent.http.handler.leaf.AgentConnectEndpoints;
+import dev.praetor.agent.http.handler.leaf.IntentionDefault;
 import dev.praetor.agent.http.handler.snapshot.SnapshotEndpoint;
 import dev.praetor.agent.http.handler.ui.UiEndpoints;
 import dev.praetor.agent.http.page.WebUi;
@@ -105,6 +108,7 @@ public final class Agent implements AutoCloseable {
     private final CoordinateSender coordinates;
     private final UserEvents events;
     private final AgentCache cache;
+    private final MeshCertificates meshCertificates;
     private final Routes routes = new Routes();
     private final HttpServer http;
     private final DnsPort dns;
@@ -191,6 +195,15 @@ public final class Agent implements AutoCloseable {
                 timers);
         ServerEndpoints.register(routes, api, guard);
         AclRoutes.register(routes, api, guard);
+        meshCertificates = new MeshCertificates(
+                measured,
+                access.permissions(core),
+                node.datacenter(),
+                config.http().queryTimes(),
+                controls.time(),
+                blocking,
+                metrics);
+        AgentConnectEndpoints.register(routes, api, guard, meshCertificates, IntentionDefault.of(config));
         SnapshotEndpoint.register(routes, api, new DeferredCore(core));
         Supplier<UiConfig> ui = () -> config.ui().reloadedTo(current.ui());
         UiEndpoints.register(routes, api, ui, blocking, guard);
@@ -481,6 +494,7 @@ public final class Agent implements AutoCloseable {
         watches.close();
         local.close();
         coordinates.close();
+        meshCertificates.close();
         cache.close();
         ParallelTasks.run(this::closeCore, dns::close, grpc::close);
         listeners.notifyStopping();

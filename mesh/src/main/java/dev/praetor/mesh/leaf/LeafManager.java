@@ -17,7 +17,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -92,13 +91,28 @@ public final class LeafManager implements AutoCloseable {
         mailbox.execute(() -> leaf(key).adopt(certificate, issuedUnder));
     }
 
-    /** Reports the time left on the watched certificate that expires first, if there is one. */
-    public void measure(Consumer<Duration> timeLeft) {
-        mailbox.execute(() -> leaves.values().stream()
-                .flatMap(leaf -> leaf.watchedExpiry().stream())
-                .min(Comparator.naturalOrder())
-                .ifPresent(expiry -> timeLeft.accept(
-                        Duration.between(Instant.ofEpochMilli(context.clock().wallMillis()), expiry))));
+    /** Receives the metrics of a manager. */
+    @FunctionalInterface
+    public interface Meter {
+
+        /**
+         * Records one measurement.
+         *
+         * @param timeLeft until the first watched certificate expires; null if none is watched
+         */
+        void record(int certificates, @Nullable Duration timeLeft);
+    }
+
+    public void measure(Meter meter) {
+        mailbox.execute(() -> {
+            Instant now = Instant.ofEpochMilli(context.clock().wallMillis());
+            Duration timeLeft = leaves.values().stream()
+                    .flatMap(leaf -> leaf.watchedExpiry().stream())
+                    .min(Comparator.naturalOrder())
+                    .map(expiry -> Duration.between(now, expiry))
+                    .orElse(null);
+            meter.record(leaves.size(), timeLeft);
+        });
     }
 
     /** Stops all renewals and the roots watch. */

@@ -1,0 +1,99 @@
+package dev.praetor.agent.connect;
+
+import dev.praetor.agent.acl.LocalPermissions;
+import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Time;
+import dev.praetor.mesh.leaf.LeafKey;
+import dev.praetor.mesh.leaf.LeafManager;
+import dev.praetor.mesh.leaf.LeafSigner;
+import dev.praetor.mesh.leaf.RootsWatch;
+import dev.praetor.model.connect.IssuedCert;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.protocol.Router;
+import dev.praetor.server.route.QueryTimes;
+import java.util.Random;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** The agent's roots watch and leaf manager, which are created on first use. Thread-safe. */
+public final class MeshCertificates implements AutoCloseable {
+
+    private final Router router;
+    private final LocalPermissions permissions;
+    private final String datacenter;
+    private final QueryTimes times;
+    private final Time time;
+    private final Executor executor;
+    private final Metrics metrics;
+
+    /** Guarded by this. */
+    private @Nullable Started started;
+
+    private record Started(RootsWatch roots, LeafManager leaves) {}
+
+    /**
+     * @param executor generates private keys
+     */
+    public MeshCertificates(
+            Router router,
+            LocalPermissions permissions,
+            String datacenter,
+            QueryTimes times,
+            Time time,
+            Executor executor,
+            Metrics metrics) {
+        this.router = router;
+        this.permissions = permissions;
+        this.datacenter = datacenter;
+        this.times = times;
+        this.time = time;
+        this.executor = executor;
+        this.metrics = metrics;
+    }
+
+    public RootsWatch roots() {
+        return start().roots();
+    }
+
+    public LeafManager leaves() {
+        return start().leaves();
+    }
+
+    /** Reads the certificate of a service in the local datacenter, as a blocking query on its modify index. */
+    public Reply<IssuedCert> read(String service, QueryOptions options) {
+        return read(datacenter, service, options);
+    }
+
+    /** Reads a certificate that is signed in the given datacenter. */
+    public Reply<IssuedCert> read(String inDatacenter, String service, QueryOptions options) {
+        return leaves().read(
+                        LeafKey.service(inDatacenter, service),
+                        options.token(),
+                        options.minQueryIndex(),
+                        times.of(options.maxQueryTime()));
+    }
+
+    private synchronized Started start() {
+        if (started == null) {
+            RootsWatch roots = new RootsWatch(new RootsQuery(router, datacenter, times, time)::follow);
+            LeafManager leaves = new LeafManager(
+                    roots, LeafSigner.of(router, executor), permissions::of, time.clock(), time.timers(), new Random());
+            metrics.collector(() -> leaves.measure((count, timeLeft) -> {
+                metrics.gauge("leaf-certs.entries_count").set(count);
+                if (timeLeft != null) {
+                    metrics.gauge("leaf-certs.expiry").set((double) timeLeft.toSeconds());
+                }
+            }));
+            started = new Started(roots, leaves);
+        }
+        return started;
+    }
+
+    @Override
+    public synchronized void close() {
+        if (started != null) {
+            started.leaves().close();
+        }
+    }
+}

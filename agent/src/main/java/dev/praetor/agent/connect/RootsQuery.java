@@ -1,0 +1,55 @@
+package dev.praetor.agent.connect;
+
+import dev.praetor.agent.follow.BlockingQueryLoop;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Time;
+import dev.praetor.mesh.leaf.Watch;
+import dev.praetor.model.connect.IndexedCARoots;
+import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.ConnectCaMethods;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.server.route.QueryTimes;
+import java.time.Duration;
+import java.util.Random;
+
+/** Follows a datacenter's CA roots with blocking queries. */
+record RootsQuery(Router router, String datacenter, QueryTimes times, Time time) {
+
+    Watch follow(Watch.Listener<IndexedCARoots> listener) {
+        BlockingQueryLoop<IndexedCARoots> loop = new BlockingQueryLoop<>(
+                new BlockingQueryLoop.Subject<>(
+                        this::read, roots -> Math.max(1, roots.meta().index())),
+                Duration.ZERO,
+                new BlockingQueryLoop.Listener<>() {
+                    @Override
+                    public void responded(IndexedCARoots roots) {
+                        listener.changed(roots);
+                    }
+
+                    @Override
+                    public void failed(Throwable cause) {
+                        listener.failed(cause);
+                    }
+                },
+                time.clock(),
+                time.timers(),
+                new Random());
+        loop.begin();
+        return loop::close;
+    }
+
+    private Reply<IndexedCARoots> read(long index) {
+        QueryOptions options = new QueryOptionsBuilder()
+                .allowStale(true)
+                .minQueryIndex(index)
+                .maxQueryTime(times.standard())
+                .build();
+        DCSpecificRequest request = new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", options);
+        return router.call(ConnectCaMethods.ROOTS, request, Caller.SELF).map(RpcResponse::value);
+    }
+}
