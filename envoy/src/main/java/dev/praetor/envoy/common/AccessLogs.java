@@ -46,7 +46,7 @@ public final class AccessLogs {
     }
 
     /**
-     * Returns the logs of TCP proxies, HTTP connection managers and the admin interface.
+     * Returns the logs of TCP proxies and HTTP connection managers.
      *
      * @throws EncodingException if the JSON format is invalid
      */
@@ -54,9 +54,13 @@ public final class AccessLogs {
         return config.enabled() ? List.of(log("Consul Listener Filter Log", config)) : List.of();
     }
 
+    public static List<Message> forAdmin(AccessLogsConfig config) {
+        return forFilters(config).stream().map(EnvoyJson::camelCase).toList();
+    }
+
     /** Returns the logs of the admin interface, each as JSON. */
     public static List<String> adminJson(AccessLogsConfig config) {
-        return forFilters(config).stream().map(EnvoyJson::write).toList();
+        return forAdmin(config).stream().map(EnvoyJson::write).toList();
     }
 
     private static Message log(String name, AccessLogsConfig config) {

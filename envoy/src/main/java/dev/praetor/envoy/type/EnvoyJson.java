@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,15 @@ public final class EnvoyJson {
         StringBuilder out = new StringBuilder();
         write(out, tree, "\n");
         return out.toString();
+    }
+
+    /** Renames the fields of a message and of its singular message fields to camel case. */
+    public static Message camelCase(Message message) {
+        SortedMap<String, Object> fields = new TreeMap<>();
+        message.fields()
+                .forEach((name, value) ->
+                        fields.put(Field.camelCase(name), value instanceof Message child ? camelCase(child) : value));
+        return new Message(fields);
     }
 
     private static void write(StringBuilder out, @Nullable Object value, String newline) {

@@ -32,6 +32,17 @@ public final class Message {
         return EMPTY.with(path, value);
     }
 
+    /** Returns a message with the members of a JSON object. Nested objects remain maps, and nulls are dropped. */
+    public static Message copyOf(Map<?, ?> members) {
+        SortedMap<String, Object> fields = new TreeMap<>();
+        members.forEach((name, value) -> {
+            if (value != null) {
+                fields.put(String.valueOf(name), value);
+            }
+        });
+        return new Message(fields);
+    }
+
     /** Returns an empty message that names its type, as a field of type {@code Any} requires. */
     public static Message any(String type) {
         return of(TYPE_KEY, TYPE_URL_PREFIX + type);

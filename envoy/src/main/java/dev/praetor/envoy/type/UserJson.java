@@ -3,6 +3,7 @@ package dev.praetor.envoy.type;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,15 @@ public final class UserJson {
             return object;
         }
         throw new EncodingException("invalid " + setting + ": expected a JSON object");
+    }
+
+    /** Parses any number of comma-separated JSON objects without checking them against a type. */
+    public static List<?> parseObjects(String setting, String json) {
+        if (read(setting, "[" + json + "]") instanceof List<?> list
+                && list.stream().allMatch(Map.class::isInstance)) {
+            return list;
+        }
+        throw new EncodingException("invalid " + setting + ": expected JSON objects that are separated by commas");
     }
 
     private static @Nullable Object read(String setting, String json) {

@@ -1,0 +1,43 @@
+package dev.praetor.cli.command.connect.envoy;
+
+import dev.praetor.base.go.GoExec;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Runs short-lived programs. */
+final class Programs {
+    private static final int MAX_OUTPUT_BYTES = 64 << 10;
+
+    private Programs() {}
+
+    /**
+     * Runs a program and returns the start of its standard output and standard error.
+     *
+     * @throws IOException with that output if the program fails
+     */
+    static String output(List<String> command) throws IOException {
+        Process process;
+        try {
+            process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        } catch (IOException e) {
+            throw new IOException(GoExec.startFailure(command.getFirst()), e);
+        }
+        process.getOutputStream().close();
+        try (InputStream in = process.getInputStream()) {
+            String output = new String(in.readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8).strip();
+            in.transferTo(OutputStream.nullOutputStream());
+            int status = process.waitFor();
+            if (status != 0) {
+                throw new IOException(String.join(" ", command) + ": " + GoExec.exitText(status) + ": " + output);
+            }
+            return output;
+        } catch (InterruptedException e) {
+            process.destroyForcibly();
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while running " + command.getFirst(), e);
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package dev.praetor.cli.command.connect.envoy;
+
+import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.CommandSetup;
+import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.client.ScopeFlags;
+import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.Command;
+import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.envoy.common.Authority;
+import dev.praetor.envoy.common.Lists;
+import dev.praetor.envoy.resource.UnavailableException;
+import dev.praetor.envoy.type.Message;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** {@code connect redirect-traffic}: installs the iptables rules of a transparent proxy. */
+public final class RedirectTrafficCommand implements Command {
+    private final ClientFlags http = new ClientFlags();
+    private final ScopeFlags scope = new ScopeFlags(true);
+    private final FlagSet own = new FlagSet();
+    private final Setting<String> uid =
+            own.string("proxy-uid", "", "User ID of the proxy, whose traffic is not redirected. Required.");
+    private final Setting<String> proxyId =
+            own.string("proxy-id", "", "Service ID of the proxy, from whose registration the ports are read.");
+    private final Setting<String> nodeName =
+            own.string("node-name", "", "Node on which the proxy is registered, if it is not the agent's.");
+    private final Setting<Long> inboundPort =
+            own.integer("proxy-inbound-port", 0, "Port of the proxy's public listener.");
+    private final Setting<Long> outboundPort = own.integer(
+            "proxy-outbound-port", Redirection.DEFAULT_OUTBOUND_PORT, "Port of the proxy's outbound listener.");
+    private final Setting<String> dnsIp = own.string("consul-dns-ip", "", "IP address to redirect DNS queries to.");
+    private final Setting<Long> dnsPort = own.integer("consul-dns-port", 0, "Port to redirect DNS queries to.");
+    private final Setting<List<String>> skipInbound =
+            own.list("exclude-inbound-port", "Inbound port that bypasses the proxy. Repeatable.");
+    private final Setting<List<String>> skipOutbound =
+            own.list("exclude-outbound-port", "Outbound port that bypasses the proxy. Repeatable.");
+    private final Setting<List<String>> skipCidrs =
+            own.list("exclude-outbound-cidr", "Destination range that bypasses the proxy. Repeatable.");
+    private final Setting<List<String>> skipUids =
+            own.list("exclude-uid", "User ID whose traffic bypasses the proxy. Repeatable.");
+    private final Setting<String> namespace = own.string(
+            "netns", "", "Path of the network namespace to change, such as /var/run/netns/web. Requires nsenter.");
+
+    @Override
+    public int run(List<String> arguments, Terminal terminal) {
+        if (!parse(arguments, terminal)) {
+            return 1;
+        }
+        try {
+            for (List<String> command : commands(terminal)) {
+                Programs.output(command);
+            }
+        } catch (ClientException | UnavailableException e) {
+            terminal.error().println("==> " + e.getMessage());
+            return 1;
+        } catch (IOException e) {
+            terminal.error().println("==> Error setting up traffic redirection rules: " + e.getMessage());
+            return 1;
+        }
+        terminal.out().println("    Successfully applied traffic redirection rules");
+        return 0;
+    }
+
+    boolean parse(List<String> arguments, Terminal terminal) {
+        return CommandSetup.parse(arguments, own.and(http.flags()).and(scope.tenants()), terminal) != null;
+    }
+
+    /** Returns the command lines to run, without running any. */
+    List<List<String>> commands(Terminal terminal) throws ClientException {
+        List<String> enter =
+                namespace.get().isEmpty() ? List.of() : List.of("nsenter", "--net=" + namespace.get(), "--");
+        List<String> iptables = Lists.concat(enter, List.of("iptables", "-t", "nat"));
+        return redirection(terminal).rules().stream()
+                .map(rule -> Lists.concat(iptables, rule))
+                .toList();
+    }
+
+    private Redirection redirection(Terminal terminal) throws ClientException {
+        int inbound = Ports.parse("-proxy-inbound-port", inboundPort.get());
+        int outbound = Ports.parse("-proxy-outbound-port", outboundPort.get());
+        if (uid.get().isEmpty()) {
+            throw new ClientException("-proxy-uid is required");
+        }
+        if (proxyId.get().isEmpty()) {
+            if (inbound == 0) {
+                throw new ClientException("either -proxy-id or -proxy-inbound-port are required");
+            }
+            return redirection(inbound, outbound, List.of());
+        }
+        if (inbound != 0 || outbound != Redirection.DEFAULT_OUTBOUND_PORT) {
+            throw new ClientException(
+                    "-proxy-inbound-port or -proxy-outbound-port cannot be provided together with -proxy-id.");
+        }
+        ConsulClient agent = http.connect(terminal);
+        UnaryOperator<Target> scoped = target -> scope.applyScope(target, terminal);
+        ProxyRegistration proxy = ProxyRegistration.fetch(agent, nodeName.get(), proxyId.get(), scoped);
+        if (!proxy.isSidecar()) {
+            throw new ClientException("service " + proxyId.get() + " is not a proxy service");
+        }
+        int bindPort = Ports.parse("bind_port", proxy.config().get("bind_port"));
+        inbound = bindPort != 0 ? bindPort : Ports.parse("Port", proxy.fields().get("Port"));
+        if (inbound == 0) {
+            throw new ClientException("proxy " + proxyId.get() + " has no port");
+        }
+        Message transparent = ProxyRegistration.object(proxy.proxy().get("TransparentProxy"));
+        outbound = Ports.parse("OutboundListenerPort", transparent.get("OutboundListenerPort"));
+        return redirection(inbound, outbound, plaintextPorts(proxy, agent, scoped));
+    }
+
+    private Redirection redirection(int inbound, int outbound, List<String> plaintextPorts) throws ClientException {
+        return new Redirection(
+                uid.get(),
+                inbound,
+                outbound == 0 ? Redirection.DEFAULT_OUTBOUND_PORT : outbound,
+                dnsIp.get(),
+                Ports.parse("-consul-dns-port", dnsPort.get()),
+                new Redirection.Exclusions(
+                        Lists.concat(plaintextPorts, skipInbound.get()),
+                        skipOutbound.get(),
+                        skipCidrs.get(),
+                        skipUids.get()));
+    }
+
+    /** Returns the ports of the proxy's listeners for metrics, exposed paths and exposed checks. */
+    private static List<String> plaintextPorts(
+            ProxyRegistration proxy, ConsulClient agent, UnaryOperator<Target> scoped) throws ClientException {
+        List<Integer> ports = new ArrayList<>();
+        for (String key : List.of("envoy_prometheus_bind_addr", "envoy_stats_bind_addr")) {
+            String address = proxy.config().string(key);
+            if (!address.isEmpty()) {
+                ports.add(Authority.parse(key, address).port());
+            }
+        }
+        Message expose = ProxyRegistration.object(proxy.proxy().get("Expose"));
+        for (Message path : ProxyRegistration.objects(expose.get("Paths"))) {
+            ports.add(Ports.parse("ListenerPort", path.get("ListenerPort")));
+        }
+        if (Boolean.TRUE.equals(expose.get("Checks"))) {
+            Target checks = new Target("/v1/health/checks/", proxy.proxy().string("DestinationServiceName"));
+            for (Message check :
+                    ProxyRegistration.objects(agent.get(scoped.apply(checks)).json())) {
+                if (check.string("ServiceID").equals(proxy.proxy().string("DestinationServiceID"))) {
+                    ports.add(Ports.parse("ExposedPort", check.get("ExposedPort")));
+                }
+            }
+        }
+        return ports.stream()
+                .filter(port -> port != 0)
+                .distinct()
+                .map(String::valueOf)
+                .toList();
+    }
+
+    @Override
+    public String help() {
+        return Help.of("""
+            Usage: praetor connect redirect-traffic [options]
+
+              Installs iptables rules that send all inbound and outbound TCP traffic through
+              a transparent proxy. Requires iptables and the NET_ADMIN capability.
+
+                  $ praetor connect redirect-traffic -proxy-uid 1234 -proxy-id web-sidecar-proxy
+                  $ praetor connect redirect-traffic -proxy-uid 1234 -proxy-inbound-port 20000\
+            """, http.flags().and(scope.tenants()), own);
+    }
+}

@@ -1,0 +1,149 @@
+package dev.praetor.cli.command.connect.envoy;
+
+import dev.praetor.base.go.FileErrors;
+import dev.praetor.base.go.GoAddress;
+import dev.praetor.base.go.GoHostPort;
+import dev.praetor.base.go.GoHosts;
+import dev.praetor.base.go.GoParseException;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.json.JsonNumber;
+import dev.praetor.cli.client.AgentResponse;
+import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.client.Target;
+import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.envoy.bootstrap.BootstrapOptions;
+import dev.praetor.envoy.common.Authority;
+import dev.praetor.envoy.type.Message;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The flags that say how Envoy reaches the agent. */
+final class XdsFlags {
+    private static final String DEFAULT_ADDRESS = "localhost:8502";
+    private static final String UNIX = "unix://";
+
+    private final Setting<String> address;
+    private final Setting<String> caFile;
+    private final Setting<String> caPath;
+
+    XdsFlags(FlagSet flags) {
+        address = flags.string(
+                "grpc-addr",
+                "",
+                "The agent's gRPC address: HOST:PORT, https://HOST:PORT or unix://PATH. Defaults to CONSUL_GRPC_ADDR,"
+                        + " or else to the port that the agent reports.");
+        caFile = flags.string(
+                "grpc-ca-file",
+                "",
+                "CA file for verifying the agent's gRPC port. Defaults to CONSUL_GRPC_CACERT, or else to -ca-file.");
+        caPath = flags.string(
+                "grpc-ca-path", "", "Directory of such CA files. Defaults to CONSUL_GRPC_CAPATH, or else to -ca-path.");
+    }
+
+    BootstrapOptions.Agent resolve(ConsulClient agent, ClientFlags http, Terminal terminal) throws ClientException {
+        String target = orVariable(address, "CONSUL_GRPC_ADDR", terminal);
+        if (target.isEmpty()) {
+            target = discover(agent, terminal);
+        }
+        String file = orVariable(caFile, "CONSUL_GRPC_CACERT", terminal);
+        String directory = orVariable(caPath, "CONSUL_GRPC_CAPATH", terminal);
+        boolean hasCa = !file.isEmpty() || !directory.isEmpty();
+        boolean unix = target.startsWith(UNIX);
+        Message endpoint = unix
+                ? Message.of("pipe.path", target.substring(UNIX.length()))
+                : resolveHost(target.replaceFirst("(?i)^https?://", "")).address();
+        String ca = null;
+        if (unix ? hasCa : target.toLowerCase(Locale.ROOT).startsWith("https://")) {
+            ca = hasCa ? readPem(file, directory) : readPem(http.caFile(terminal), http.caPath(terminal));
+            if (ca.isEmpty()) {
+                terminal.error().println("Warning: Envoy will not verify the agent's certificate. Set -grpc-ca-file.");
+            }
+        }
+        return new BootstrapOptions.Agent(endpoint, ca, http.token(terminal));
+    }
+
+    static String orVariable(Setting<String> flag, String variable, Terminal terminal) {
+        return flag.isGiven() ? flag.get() : terminal.variable(variable);
+    }
+
+    /** Asks the agent for its port, preferring TLS. That needs {@code agent:read}, which proxies often lack. */
+    private static String discover(ConsulClient agent, Terminal terminal) throws ClientException {
+        AgentResponse response = agent.get(new Target("/v1/agent/self"));
+        if (response.status() != 403) {
+            Message xds = ProxyRegistration.object(
+                    ProxyRegistration.object(response.json()).get("xDS"));
+            Message ports = ProxyRegistration.object(xds.get("Ports"));
+            if (ports.get("TLS") instanceof JsonNumber port && port.doubleValue() > 0) {
+                return "https://localhost:" + port;
+            }
+            if (xds.get("Port") instanceof JsonNumber port && port.doubleValue() > 0) {
+                return "localhost:" + port;
+            }
+        }
+        String reason = response.status() == 403 ? "the token lacks agent:read" : "the agent reports no gRPC port";
+        terminal.error()
+                .println("Warning: using " + DEFAULT_ADDRESS + " for xDS, because " + reason + ". Set -grpc-addr.");
+        return DEFAULT_ADDRESS;
+    }
+
+    /** Resolves {@code HOST:PORT}, preferring IPv4, because Envoy's static addresses must be IP addresses. */
+    static Authority resolveHost(String address) throws ClientException {
+        try {
+            String host = GoHostPort.split(address).host();
+            int port = Authority.parse("address", address).port();
+            if (host.isEmpty()) {
+                return new Authority("0.0.0.0", port);
+            }
+            InetAddress[] found = GoHosts.lookup(host);
+            InetAddress ip = Stream.of(found)
+                    .filter(Inet4Address.class::isInstance)
+                    .findFirst()
+                    .orElse(found[0]);
+            return new Authority(GoAddress.text(ip), port);
+        } catch (GoParseException e) {
+            throw new ClientException("Invalid Consul HTTP address: " + e.getMessage());
+        } catch (UnknownHostException e) {
+            throw new ClientException("Failed to resolve " + GoQuote.quote(address) + ": " + e.getMessage());
+        }
+    }
+
+    /** Returns the certificates in a file or, if none is given, under a directory. Private keys are left out. */
+    static String readPem(String file, String directory) throws ClientException {
+        String source = file.isEmpty() ? directory : file;
+        if (source.isEmpty()) {
+            return "";
+        }
+        Pattern certificate = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
+        StringBuilder pem = new StringBuilder();
+        try (Stream<Path> files = Files.walk(Path.of(source).toRealPath())) {
+            for (Path each : files.filter(Files::isRegularFile).sorted().toList()) {
+                certificate
+                        .matcher(Files.readString(each, StandardCharsets.ISO_8859_1))
+                        .results()
+                        .forEach(block -> pem.append(block.group()).append('\n'));
+            }
+        } catch (IOException e) {
+            throw new ClientException("Error loading CA certificates from " + source + ": " + FileErrors.reason(e));
+        } catch (UncheckedIOException e) {
+            throw new ClientException(
+                    "Error loading CA certificates from " + source + ": " + FileErrors.reason(e.getCause()));
+        }
+        if (pem.isEmpty()) {
+            throw new ClientException("Error loading CA certificates from " + source + ": no PEM certificate found");
+        }
+        return pem.toString();
+    }
+}

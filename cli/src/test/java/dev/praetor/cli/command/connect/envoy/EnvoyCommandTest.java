@@ -1,0 +1,121 @@
+package dev.praetor.cli.command.connect.envoy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.cli.FakeAgent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EnvoyCommandTest {
+    private static final String SIDECAR = """
+        {"ID": "p", "Kind": "connect-proxy", "Datacenter": "dc7", "Proxy": {"DestinationServiceName": "web",
+         "DestinationServiceID": "web1", "Config": {"envoy_stats_flush_interval": "9s"}}}\
+        """;
+
+    private final FakeAgent agent = new FakeAgent()
+            .response("GET /v1/agent/services", "{\"p\": " + SIDECAR + "}")
+            .response("GET /v1/agent/service/p", SIDECAR)
+            .response("GET /v1/agent/service/web1", "{\"ID\": \"web1\"}")
+            .response(
+                    "GET /v1/catalog/node-services/n",
+                    "{\"Node\": {\"Datacenter\": \"dc8\"}, \"Services\": [" + SIDECAR + "]}")
+            .response(
+                    "GET /v1/agent/self", "{\"xDS\": {\"Port\": 7502, \"Ports\": {\"Plaintext\": 7502, \"TLS\": -1}}}");
+
+    @TempDir
+    Path directory;
+
+    @AfterEach
+    void close() {
+        agent.close();
+    }
+
+    private FakeAgent.Ended envoy(String arguments) {
+        return agent.variable("TMPDIR", directory.toString()).run(("connect envoy " + arguments).split(" "));
+    }
+
+    @Test
+    void printsTheBootstrap() {
+        assertThat(envoy("-sidecar-for web1 -bootstrap -token s3").out())
+                .contains("\"id\": \"p\"", "\"port_value\": 7502", "\"value\": \"s3\"", "\"dc7\"", "\"9s\"")
+                .doesNotContain("transport_socket");
+        assertThat(envoy("-proxy-id p -node-name n -bootstrap -no-central-config -grpc-addr unix:///x.sock")
+                        .out())
+                .contains("\"node_name\": \"n\"", "\"dc8\"", "\"path\": \"/x.sock\"")
+                .doesNotContain("\"9s\"");
+    }
+
+    @Test
+    void prefersTheTlsPortAndCopiesOnlyCertificates() throws IOException {
+        agent.response(
+                "GET /v1/agent/self", "{\"xDS\": {\"Port\": 7503, \"Ports\": {\"Plaintext\": 7502, \"TLS\": 7503}}}");
+        Path ca = Files.writeString(
+                directory.resolve("ca.pem"), "secret\n-----BEGIN CERTIFICATE-----\nQQ==\n-----END CERTIFICATE-----");
+        assertThat(envoy("-proxy-id p -bootstrap -grpc-ca-file " + ca).out())
+                .contains("\"port_value\": 7503", "QQ==")
+                .doesNotContain("secret");
+        assertThat(envoy("-proxy-id p -bootstrap").error()).contains("will not verify");
+    }
+
+    @Test
+    void fallsBackToTheDefaultPortWithoutAgentRead() {
+        agent.response("GET /v1/agent/self", 403, "Permission denied");
+        FakeAgent.Ended ended = envoy("-proxy-id p -bootstrap");
+        assertThat(ended.out()).contains("\"port_value\": 8502");
+        assertThat(ended.error()).contains("agent:read");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        -bootstrap | No proxy ID specified
+        -sidecar-for db | No sidecar proxy registered for db
+        -proxy-id web1 | service is not a Connect proxy or gateway
+        -proxy-id nobody | failed fetch proxy config from local agent: Unexpected response code: 404
+        -node-name n | requires '-proxy-id'
+        -gateway mesh -register | does not support gateways yet
+        -proxy-id p -admin-bind nonsense | address nonsense: missing port in address
+        -proxy-id p -prometheus-key-file k | Must provide a CA
+        -proxy-id p -envoy-binary /nonexistent | fork/exec /nonexistent: no such file or directory
+        """)
+    void reportsErrors(String arguments, String message) {
+        FakeAgent.Ended ended = envoy(arguments);
+        assertThat(ended.code()).isEqualTo(1);
+        assertThat(ended.error()).contains(message);
+    }
+
+    @Test
+    void runsEnvoyWithTheBootstrapInAPipe() throws IOException {
+        String binary = script("1.36.2", "test -p \"$2\" && echo \"$@\" && cat \"$2\"; exit 3");
+        FakeAgent.Ended ended = envoy("-proxy-id p -envoy-binary " + binary + " -- -l debug");
+        assertThat(ended.code()).isEqualTo(3);
+        assertThat(ended.out()).contains("-bootstrap.json --disable-hot-restart -l debug\n{", "\"id\": \"p\"");
+        assertThat(envoy("-proxy-id p -envoy-binary " + binary + " -- --restart-epoch 1")
+                        .out())
+                .contains("-bootstrap.json --restart-epoch 1\n");
+        assertThat(directory).isDirectoryNotContaining("glob:**.json");
+    }
+
+    @Test
+    void rejectsOldVersionsAndRemovesAnUnreadPipe() throws IOException {
+        String arguments = "-proxy-id p -envoy-binary " + script("1.30.1", "exit 4");
+        assertThat(envoy(arguments).error()).startsWith("Envoy version 1.30.x is not supported.");
+        assertThat(envoy(arguments + " -ignore-envoy-compatibility").code()).isEqualTo(4);
+        assertThat(directory).isDirectoryNotContaining("glob:**.json");
+    }
+
+    private String script(String version, String body) throws IOException {
+        Path script = Files.writeString(
+                directory.resolve("envoy"),
+                "#!/bin/sh\n[ \"$1\" = --version ] && exec echo 'envoy  version: abc/" + version + "/Clean/RELEASE'\n"
+                        + body);
+        return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"))
+                .toString();
+    }
+}
