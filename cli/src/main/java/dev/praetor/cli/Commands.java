@@ -26,6 +26,9 @@ import dev.praetor.cli.command.config.ConfigReadCommand;
 import dev.praetor.cli.command.config.ConfigWriteCommand;
 import dev.praetor.cli.command.connect.CaGetConfigCommand;
 import dev.praetor.cli.command.connect.CaSetConfigCommand;
+import dev.praetor.cli.command.connect.envoy.EnvoyCommand;
+import dev.praetor.cli.command.connect.envoy.PipeBootstrapCommand;
+import dev.praetor.cli.command.connect.envoy.RedirectTrafficCommand;
 import dev.praetor.cli.command.debug.DebugCommand;
 import dev.praetor.cli.command.exec.ExecCommand;
 import dev.praetor.cli.command.intention.IntentionCheckCommand;
@@ -118,6 +121,9 @@ final class Commands {
         {"connect ca", "Manages the mesh's certificate authority"},
         {"connect ca get-config", "Shows the CA configuration"},
         {"connect ca set-config", "Replaces the CA configuration, which may rotate the root"},
+        {"connect envoy", "Runs Envoy as a sidecar proxy, or prints its bootstrap"},
+        {"connect envoy pipe-bootstrap", "Copies a bootstrap from standard input to a named pipe"},
+        {"connect redirect-traffic", "Installs the iptables rules of a transparent proxy"},
         {"debug", "Captures an agent's logs, metrics and profiles for debugging"},
         {"event", "Fires a user event"},
         {"exec", "Runs a command on remote nodes"},
@@ -237,6 +243,9 @@ final class Commands {
                 """, listOf("connect ca"));
             case "connect ca get-config" -> new CaGetConfigCommand();
             case "connect ca set-config" -> new CaSetConfigCommand();
+            case "connect envoy" -> new EnvoyCommand();
+            case "connect envoy pipe-bootstrap" -> new PipeBootstrapCommand();
+            case "connect redirect-traffic" -> new RedirectTrafficCommand();
             case "debug" -> new DebugCommand();
             case "event" -> new EventCommand();
             case "exec" -> new ExecCommand();

@@ -70,7 +70,7 @@ public final class ClientFlags {
      * @throws ClientException if a file cannot be read or the address is invalid
      */
     public ConsulClient connect(Terminal terminal) throws ClientException {
-        return connect(terminal, secret(terminal));
+        return connect(terminal, token(terminal));
     }
 
     /** Creates a client without a token, for logging in. The configured token may be stale or may not exist yet. */
@@ -81,8 +81,8 @@ public final class ClientFlags {
     private ConsulClient connect(Terminal terminal, String secret) throws ClientException {
         boolean secure = isTrue(terminal, "CONSUL_HTTP_SSL", false);
         ClientTls tls = new TlsSettings(
-                        choose(caFile, terminal, "CONSUL_CACERT"),
-                        choose(caPath, terminal, "CONSUL_CAPATH"),
+                        caFile(terminal),
+                        caPath(terminal),
                         choose(certificate, terminal, "CONSUL_CLIENT_CERT"),
                         choose(key, terminal, "CONSUL_CLIENT_KEY"),
                         choose(serverName, terminal, "CONSUL_TLS_SERVER_NAME"),
@@ -105,11 +105,20 @@ public final class ClientFlags {
         return new ConsulClient(new Route(agent, tls, ProxySettings.of(terminal.environment())), headers);
     }
 
+    public String caFile(Terminal terminal) {
+        return choose(caFile, terminal, "CONSUL_CACERT");
+    }
+
+    public String caPath(Terminal terminal) {
+        return choose(caPath, terminal, "CONSUL_CAPATH");
+    }
+
     private static String choose(Setting<String> flag, Terminal terminal, String variable) {
         return flag.get().isEmpty() ? terminal.variable(variable) : flag.get().strip();
     }
 
-    private String secret(Terminal terminal) throws ClientException {
+    /** Returns the ACL token, or the empty string. */
+    public String token(Terminal terminal) throws ClientException {
         if (!tokenFile.get().isEmpty()) {
             String content = tokenFrom(tokenFile.get(), terminal);
             if (!content.isEmpty()) {

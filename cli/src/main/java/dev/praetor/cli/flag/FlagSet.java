@@ -29,7 +29,7 @@ public final class FlagSet {
     /** Declares a boolean flag that defaults to false. */
     public Setting<Boolean> bool(String name, String usage) {
         Setting<Boolean> setting = new Setting<>(false);
-        add(new Flag(name, "", usage, "", text -> setting.set(parseBoolean(text))));
+        add(new Flag(name, true, kind(usage, ""), usage, "", text -> setting.set(parseBoolean(text))));
         return setting;
     }
 
