@@ -138,8 +138,7 @@ final class XdsFlags {
         } catch (IOException e) {
             throw new ClientException("Error loading CA certificates from " + source + ": " + FileErrors.reason(e));
         } catch (UncheckedIOException e) {
-            throw new ClientException(
-                    "Error loading CA certificates from " + source + ": " + FileErrors.reason(e.getCause()));
+            throw new ClientException("Error loading CA certificates from " + source + ": " + e.getMessage());
         }
         if (pem.isEmpty()) {
             throw new ClientException("Error loading CA certificates from " + source + ": no PEM certificate found");
