@@ -8,6 +8,7 @@ import dev.praetor.model.mesh.ServiceTopology;
 import dev.praetor.model.mesh.ServiceTopologyCodec;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * A service's upstreams and downstreams.
  *
  * @param protocol the service's protocol; empty for a gateway
- * @param upstreams sorted by name
+ * @param upstreams sorted by name, with those that have only routing entries last
  * @param downstreams sorted by name
  */
 @GoStruct("ServiceTopology")
@@ -63,6 +64,7 @@ record TopologySummary(
                         each.getValue(),
                         orEmpty(sources).getOrDefault(each.getKey(), ""),
                         orEmpty(decisions).getOrDefault(each.getKey(), IntentionDecisionCodec.ZERO)))
+                .sorted(Comparator.comparing(neighbor -> neighbor.source().equals(ServiceTopology.ROUTING_CONFIG)))
                 .toList();
     }
 
