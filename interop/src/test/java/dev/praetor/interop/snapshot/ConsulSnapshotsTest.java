@@ -1,12 +1,15 @@
 package dev.praetor.interop.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +21,8 @@ final class ConsulSnapshotsTest {
 
     /** This endpoint returns 200, but the service mesh behind it is not implemented. */
     private static final String LATER = "/v1/catalog/gateway-services/";
+
+    private static final String VIRTUAL_IP = "consul-virtual";
 
     @TempDir
     private Path directory;
@@ -44,7 +49,10 @@ final class ConsulSnapshotsTest {
     private static void respondsAsRecorded(TestAgent agent) {
         Map<String, @Nullable Object> old = Snapshots.responses("full-1.10.11.restored-by-1.21.4.json");
         restores(agent, "full-1.10.11.snap");
-        assertThat(compare(agent, old, new ArrayList<>(old.keySet()))).isGreaterThanOrEqualTo(25);
+        // Unlike Consul, Praetor gives virtual IPs to the instances in a snapshot that predates them.
+        await().until(() -> agent.get("/v1/catalog/service/native").body().contains(VIRTUAL_IP));
+        assertThat(compare(agent, old, new ArrayList<>(old.keySet()), ConsulSnapshotsTest::withoutVirtualIps))
+                .isGreaterThanOrEqualTo(25);
         Map<String, @Nullable Object> expected = expectedOf1214();
         restores(agent, "full-1.21.4.snap");
         assertThat(compare(agent, expected, new ArrayList<>(expected.keySet()))).isGreaterThanOrEqualTo(32);
@@ -67,17 +75,46 @@ final class ConsulSnapshotsTest {
         assertThat(response.body()).isEmpty();
     }
 
+    /** Removes the virtual IPs, and the modify indexes that their assignment raises. */
+    private static @Nullable Object withoutVirtualIps(@Nullable Object json) {
+        if (json instanceof List<?> list) {
+            List<@Nullable Object> items = new ArrayList<>();
+            list.forEach(item -> items.add(withoutVirtualIps(item)));
+            return items;
+        }
+        if (!(json instanceof Map<?, ?> map)) {
+            return json;
+        }
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        map.forEach((key, value) -> fields.put(String.valueOf(key), withoutVirtualIps(value)));
+        fields.keySet().removeAll(List.of(VIRTUAL_IP, "AutoVirtualIPs", "ManualVirtualIPs"));
+        if (fields.containsKey("Connect") || fields.containsKey("ServiceConnect")) {
+            fields.remove("ModifyIndex");
+            fields.remove("TaggedAddresses", Map.of());
+            fields.remove("ServiceTaggedAddresses", Map.of());
+        }
+        return fields;
+    }
+
     /** Compares the paths that the agent serves and returns how many were compared. */
     private static int compare(TestAgent agent, Map<String, @Nullable Object> expected, List<String> paths) {
+        return compare(agent, expected, paths, json -> json);
+    }
+
+    private static int compare(
+            TestAgent agent,
+            Map<String, @Nullable Object> expected,
+            List<String> paths,
+            UnaryOperator<@Nullable Object> normalize) {
         int compared = 0;
         for (String path : paths) {
             Snapshots.Answer response = Snapshots.get(agent.url(), path);
             if (response.status() != 200 || path.startsWith(LATER)) {
                 continue;
             }
-            assertThat(Snapshots.settled(path, Snapshots.json(response.body())))
+            assertThat(Snapshots.settled(path, normalize.apply(Snapshots.json(response.body()))))
                     .as(path)
-                    .isEqualTo(Snapshots.settled(path, expected.get(path)));
+                    .isEqualTo(Snapshots.settled(path, normalize.apply(expected.get(path))));
             compared++;
         }
         return compared;

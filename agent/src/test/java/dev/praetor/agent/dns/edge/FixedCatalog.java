@@ -31,6 +31,7 @@ import dev.praetor.protocol.QueryMethods;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.SidecarMethods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -188,6 +189,9 @@ final class FixedCatalog implements Router {
         }
         if (method.equals(CatalogMethods.LIST_DATACENTERS)) {
             return (RpcResponse<R>) new RpcResponse<>(List.of("dc1"), Encodings.NONE);
+        }
+        if (method.equals(SidecarMethods.VIRTUAL_IP_FOR_SERVICE)) {
+            return (RpcResponse<R>) new RpcResponse<>("240.0.0.1", Encodings.NONE);
         }
         throw new IllegalArgumentException(method.name());
     }
