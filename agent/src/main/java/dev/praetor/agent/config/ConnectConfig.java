@@ -46,7 +46,8 @@ public final class ConnectConfig {
                 provider,
                 config,
                 domain.endsWith(".") ? domain.substring(0, domain.length() - 1) : domain,
-                issuesToAgents || !provider.isEmpty() || !config.isEmpty());
+                issuesToAgents || !provider.isEmpty() || !config.isEmpty(),
+                settings.text("default_intention_policy", ""));
     }
 
     /** Returns {@code connect.ca_config} with the keys of the HTTP API. */

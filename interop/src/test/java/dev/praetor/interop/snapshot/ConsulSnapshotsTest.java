@@ -63,7 +63,10 @@ final class ConsulSnapshotsTest {
      */
     private static Map<String, @Nullable Object> expectedOf1214() {
         Map<String, @Nullable Object> expected = Snapshots.responses("full-1.21.4.expected.json");
-        expected.putAll(Snapshots.responses("full-1.21.4.differs-after-restore.json"));
+        Map<String, @Nullable Object> changed = Snapshots.responses("full-1.21.4.differs-after-restore.json");
+        // Consul drops manual virtual IPs in a restore, but Praetor keeps them.
+        changed.keySet().removeIf(path -> path.startsWith("/v1/discovery-chain/"));
+        expected.putAll(changed);
         // The leader republishes its datacenter's gateways, because Consul's snapshots omit node locality.
         expected.remove("/v1/internal/federation-states");
         return expected;

@@ -1,5 +1,6 @@
 package dev.praetor.server.settings;
 
+import dev.praetor.server.auth.AclSettings;
 import java.util.Map;
 
 /**
@@ -9,11 +10,24 @@ import java.util.Map;
  * @param config the provider's settings, with the keys of the HTTP API
  * @param domain the DNS domain in the names of server certificates, without a trailing dot
  * @param eager whether to initialize the CA at the first election instead of on first use
+ * @param defaultIntentionPolicy {@code allow}, {@code deny}, or empty to follow the ACL default policy
  */
 public record ConnectSettings(
-        boolean enabled, String provider, Map<String, Object> config, String domain, boolean eager) {
+        boolean enabled,
+        String provider,
+        Map<String, Object> config,
+        String domain,
+        boolean eager,
+        String defaultIntentionPolicy) {
 
-    public static final ConnectSettings DEFAULT = new ConnectSettings(true, "", Map.of(), "consul", false);
+    public static final ConnectSettings DEFAULT = new ConnectSettings(true, "", Map.of(), "consul", false, "");
+
+    /** Returns whether proxies allow a connection that matches no intention. */
+    public boolean allowsByDefault(AclSettings acl) {
+        return defaultIntentionPolicy.isEmpty()
+                ? !acl.enabled() || acl.allowByDefault()
+                : defaultIntentionPolicy.equals("allow");
+    }
 
     /** Omits the provider's settings. */
     @Override

@@ -25,7 +25,9 @@ public final class ConfigModule implements ServerModule {
                 new ConfigEntryApplyBatch(
                         proposals,
                         context.tools().readExecutor(),
-                        new ImpactAnalyzer.Environment(context.datacenter(), !acl.enabled() || acl.allowByDefault())));
+                        new ImpactAnalyzer.Environment(
+                                context.datacenter(),
+                                context.settings().connect().allowsByDefault(acl))));
         registry.method(ConfigMethods.DELETE, () -> requirePrimary(context), new ConfigEntryDelete(proposals));
         registry.method(ConfigMethods.GET, new ConfigEntryGet(watches));
         registry.method(ConfigMethods.LIST, new ConfigEntryList(watches));

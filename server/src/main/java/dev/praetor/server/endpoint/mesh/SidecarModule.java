@@ -1,7 +1,6 @@
 package dev.praetor.server.endpoint.mesh;
 
 import dev.praetor.protocol.SidecarMethods;
-import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
@@ -31,8 +30,8 @@ public final class SidecarModule implements ServerModule {
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
         Watches watches = context.watches();
-        AclSettings acl = context.settings().acl();
-        boolean defaultAllow = !acl.enabled() || acl.allowByDefault();
+        boolean defaultAllow =
+                context.settings().connect().allowsByDefault(context.settings().acl());
         registry.method(SidecarMethods.INTENTION_UPSTREAMS, new IntentionUpstreams(watches, false, defaultAllow));
         registry.method(
                 SidecarMethods.INTENTION_UPSTREAMS_DESTINATION, new IntentionUpstreams(watches, true, defaultAllow));
