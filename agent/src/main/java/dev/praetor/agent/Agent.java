@@ -53,6 +53,7 @@ import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.agent.tls.CertificateExpiryMonitor;
 import dev.praetor.agent.watch.AgentWatches;
 import dev.praetor.agent.watch.ConfiguredWatch;
+import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.Version;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
@@ -204,6 +205,9 @@ public final class Agent implements AutoCloseable {
                 blocking,
                 metrics);
         AgentConnectEndpoints.register(routes, api, guard, meshCertificates, IntentionDefault.of(config));
+        AgentMesh mesh = new AgentMesh(
+                config, localState, measured, access.permissions(core), meshCertificates, controls.time(), metrics);
+        mesh.register(routes, guard);
         SnapshotEndpoint.register(routes, api, new DeferredCore(core));
         Supplier<UiConfig> ui = () -> config.ui().reloadedTo(current.ui());
         UiEndpoints.register(routes, api, ui, blocking, guard);
@@ -243,7 +247,7 @@ public final class Agent implements AutoCloseable {
         DnsServer names = new DnsServer(dnsSettings, measured, tokens::ofDns, cache, metrics, node.name(), clock);
         dns = new DnsPort(names);
         grpc = new GrpcPorts(
-                http.loops(), config, tls::grpc, () -> core.created().publicMethods(new DnsQuery(names)));
+                http.loops(), config, tls::grpc, () -> core.created().publicMethods(new DnsQuery(names), mesh));
         watches = new AgentWatches(new InternalCalls(routes), tokens::ofRequests, timers);
         new RuntimeTelemetry(metrics, Version.RELEASE);
     }

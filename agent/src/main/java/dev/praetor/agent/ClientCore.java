@@ -5,6 +5,7 @@ import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.stream.StreamedHealth;
+import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
@@ -155,8 +156,8 @@ final class ClientCore implements Core {
     }
 
     @Override
-    public Methods publicMethods(Method dns) {
-        return PublicMethods.ofClient(router, dns);
+    public Methods publicMethods(Method dns, AgentMesh mesh) {
+        return PublicMethods.ofClient(router, dns, mesh.methods(null));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.praetor.agent;
 
 import dev.praetor.agent.acl.LocalPermissions;
+import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.grpc.Method;
 import dev.praetor.grpc.Methods;
@@ -28,7 +29,7 @@ interface Core extends AutoCloseable {
      *
      * @param dns handles DNS queries
      */
-    Methods publicMethods(Method dns);
+    Methods publicMethods(Method dns, AgentMesh mesh);
 
     /** Returns this agent's Raft instance, or {@code null} if it has none. */
     @Nullable

@@ -17,6 +17,7 @@ import dev.praetor.agent.telemetry.LogTelemetry;
 import dev.praetor.agent.telemetry.MeteredServer;
 import dev.praetor.agent.telemetry.RpcTelemetry;
 import dev.praetor.agent.telemetry.ServerTelemetry;
+import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.grpc.Method;
@@ -153,8 +154,8 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
     }
 
     @Override
-    public Methods publicMethods(Method dns) {
-        return PublicMethods.ofServer(node, router, dns, this::limited);
+    public Methods publicMethods(Method dns, AgentMesh mesh) {
+        return PublicMethods.ofServer(node, router, dns, this::limited, mesh.methods(node));
     }
 
     @Override

@@ -118,6 +118,9 @@ class EndpointPermissionsTest {
         agent.put(
                 "/v1/agent/service/register?replace-existing-checks",
                 "{\"Name\": \"app\", \"Check\": {\"TTL\": \"1h\"}}");
+        agent.put("/v1/agent/service/register", """
+            {"Kind": "connect-proxy", "ID": "proxy", "Name": "app", "Port": 1, "Proxy": {"DestinationServiceName": "app"}}
+            """);
         agent.put("/v1/agent/service/register", "{\"Name\": \"api\"}");
         agent.put("/v1/agent/service/deregister/api", "");
         agent.put("/v1/agent/check/register", "{\"Name\": \"own\", \"TTL\": \"1h\"}");

@@ -27,6 +27,10 @@ final class TypeSubscription {
     private final Set<String> resend = new HashSet<>();
 
     private @Nullable DeltaResponse unacknowledged;
+
+    /** Whether the unacknowledged response has resources that Envoy is waiting for, rather than mere changes. */
+    private boolean warming;
+
     private boolean responded;
     private @Nullable String rejection;
 
@@ -104,9 +108,10 @@ final class TypeSubscription {
         if (updates.isEmpty() && removed.isEmpty() && !firstIsDue) {
             return null;
         }
+        warming = false;
         for (Resource resource : updates) {
             held.put(resource.name(), new Held(resource.version(), resource));
-            resend.remove(resource.name());
+            warming |= resend.remove(resource.name());
         }
         for (String name : removed) {
             held.remove(name);
@@ -138,9 +143,10 @@ final class TypeSubscription {
         return unacknowledged != null;
     }
 
-    /** Returns whether the proxy wants a resource that it does not have and that is still loading. */
+    /** Returns whether the proxy wants a resource that it does not have yet, unless that resource has failed. */
     boolean awaitsNew(ResourceSet set) {
-        return (wildcard && !responded && set.loading())
+        return (unacknowledged != null && warming)
+                || (wildcard && !responded && set.loading())
                 || set.unavailable().entrySet().stream()
                         .anyMatch(entry -> entry.getValue().waiting()
                                 && (wildcard || names.contains(entry.getKey()))

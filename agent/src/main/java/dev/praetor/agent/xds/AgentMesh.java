@@ -1,0 +1,170 @@
+package dev.praetor.agent.xds;
+
+import dev.praetor.agent.acl.LocalPermissions;
+import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.connect.MeshCertificates;
+import dev.praetor.agent.http.AclGuard;
+import dev.praetor.agent.http.JsonLists;
+import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Routes;
+import dev.praetor.agent.http.handler.leaf.IntentionDefault;
+import dev.praetor.agent.local.LocalProxies;
+import dev.praetor.agent.local.LocalService;
+import dev.praetor.agent.local.LocalState;
+import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Time;
+import dev.praetor.grpc.Method;
+import dev.praetor.grpc.Methods;
+import dev.praetor.grpc.PublicMethods;
+import dev.praetor.grpc.Status;
+import dev.praetor.grpc.proto.Service;
+import dev.praetor.mesh.ads.AdsServer;
+import dev.praetor.mesh.ads.ProxyStatuses;
+import dev.praetor.mesh.dataplane.DataplaneProto;
+import dev.praetor.mesh.dataplane.DataplaneService;
+import dev.praetor.mesh.source.CatalogRegistrations;
+import dev.praetor.mesh.source.Environment;
+import dev.praetor.mesh.source.Grants;
+import dev.praetor.mesh.source.Registrations;
+import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.connect.ProxyStatus;
+import dev.praetor.model.connect.ProxyStatusCodec;
+import dev.praetor.protocol.Router;
+import dev.praetor.server.ServerNode;
+import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.auth.StateTokenResolver;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The agent's xDS server, which is created when the first proxy connects. Thread-safe. */
+public final class AgentMesh {
+
+    private static final String ADS = "envoy.service.discovery.v3.AggregatedDiscoveryService/";
+
+    /** Envoy's requests take about 50 KB, plus the names of its resources. */
+    private static final int MAX_ADS_REQUEST_BYTES = 8 << 20;
+
+    private static final Status STATE_OF_THE_WORLD = new Status(
+            Status.Code.UNKNOWN,
+            "not implemented: state-of-the-world xDS is not supported; set ads_config.api_type to DELTA_GRPC");
+
+    private final RuntimeConfig config;
+    private final LocalState local;
+    private final Router router;
+    private final LocalPermissions permissions;
+    private final MeshCertificates certificates;
+    private final Time time;
+    private final Metrics metrics;
+    private volatile @Nullable AdsServer ads;
+
+    public AgentMesh(
+            RuntimeConfig config,
+            LocalState local,
+            Router router,
+            LocalPermissions permissions,
+            MeshCertificates certificates,
+            Time time,
+            Metrics metrics) {
+        this.config = config;
+        this.local = local;
+        this.router = router;
+        this.permissions = permissions;
+        this.certificates = certificates;
+        this.time = time;
+        this.metrics = metrics;
+    }
+
+    /** Registers {@code GET /v1/praetor/connect/proxies}. */
+    public void register(Routes routes, AclGuard guard) {
+        routes.listing("/v1/praetor/connect/proxies", List.of("GET"), guard.by(request -> {
+            String service = request.parameters().text("service");
+            return granted -> {
+                List<ProxyStatus> found = statuses(granted).stream()
+                        .filter(status -> service.isEmpty() || status.service().equalsIgnoreCase(service))
+                        .toList();
+                return Reply.of(Response.json(JsonLists.encode(found, ProxyStatusCodec.INSTANCE)));
+            };
+        }));
+    }
+
+    /** Lists the proxies that are connected to or registered with this agent, if the caller may see them. */
+    public List<ProxyStatus> statuses(Permissions granted) {
+        AdsServer started = ads;
+        List<NodeService> proxies = local.snapshot().services().values().stream()
+                .map(LocalService::service)
+                .filter(service -> !service.kind().isEmpty())
+                .toList();
+        return ProxyStatuses.visible(
+                config.node().name(), started == null ? List.of() : started.connected(), proxies, granted);
+    }
+
+    /**
+     * Returns the mesh's methods for the gRPC ports.
+     *
+     * @param server {@code null} on a client agent
+     */
+    public PublicMethods.Extension methods(@Nullable ServerNode server) {
+        return (methods, limited) -> {
+            methods.addBidi(
+                    ADS + "DeltaAggregatedResources",
+                    MAX_ADS_REQUEST_BYTES,
+                    (opening, responder) -> ads(server).begin(opening, responder));
+            methods.addBidi(ADS + "StreamAggregatedResources", (_, responder) -> {
+                responder.end(STATE_OF_THE_WORLD);
+                return _ -> {};
+            });
+            return server == null ? List.of() : addDataplane(methods, limited, server);
+        };
+    }
+
+    private List<Service> addDataplane(
+            Methods.Builder methods, BiFunction<String, Method, Method> limited, ServerNode server) {
+        DataplaneService service =
+                new DataplaneService(config.node().datacenter(), permissions::of, server.consensus()::snapshot);
+        Map.<String, Method>of(
+                        PublicMethods.DATAPLANE_FEATURES, service::features,
+                        PublicMethods.DATAPLANE_BOOTSTRAP, service::bootstrapParams)
+                .forEach((name, method) -> methods.add(name, limited.apply(name, method)));
+        return List.of(DataplaneProto.SERVICE);
+    }
+
+    private synchronized AdsServer ads(@Nullable ServerNode server) {
+        AdsServer started = ads;
+        if (started == null) {
+            started = new AdsServer(environment(server), AdsServer.newPool(), metrics);
+            ads = started;
+        }
+        return started;
+    }
+
+    private Environment environment(@Nullable ServerNode server) {
+        Registrations own = new LocalRegistrations(config.node().name(), new LocalProxies(local));
+        return new Environment(
+                config.node().name(),
+                config.node().datacenter(),
+                config.network().advertise(),
+                IntentionDefault.of(config).allow(),
+                router,
+                grants(server),
+                server == null ? own : new CatalogRegistrations(own, server.watches(), time.timers()),
+                certificates::read,
+                time.clock(),
+                time.timers(),
+                new Random());
+    }
+
+    private Grants grants(@Nullable ServerNode server) {
+        if (!config.acl().enabled()) {
+            return Grants.UNLIMITED;
+        }
+        return server == null
+                ? Grants.ofClient(permissions::of)
+                : Grants.ofServer(
+                        permissions::of,
+                        token -> StateTokenResolver.isLocal(server.consensus().snapshot(), token));
+    }
+}

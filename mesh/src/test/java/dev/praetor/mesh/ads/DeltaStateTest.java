@@ -1,0 +1,256 @@
+package dev.praetor.mesh.ads;
+
+import static dev.praetor.envoy.resource.ResourceType.CLUSTER;
+import static dev.praetor.envoy.resource.ResourceType.ENDPOINTS;
+import static dev.praetor.envoy.resource.ResourceType.LISTENER;
+import static dev.praetor.envoy.resource.ResourceType.ROUTE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.envoy.common.ListenerOptions;
+import dev.praetor.envoy.resource.Evaluator;
+import dev.praetor.envoy.resource.Manifest;
+import dev.praetor.envoy.resource.Reader;
+import dev.praetor.envoy.resource.Resource;
+import dev.praetor.envoy.resource.ResourceKey;
+import dev.praetor.envoy.resource.ResourceType;
+import dev.praetor.envoy.type.Message;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Follows the exchanges of wire-xds.md sections 2 to 4. */
+final class DeltaStateTest {
+
+    private final DeltaState state = new DeltaState();
+    private final Map<ResourceType, Map<String, Resource>> available = new EnumMap<>(ResourceType.class);
+    private final Map<ResourceType, Map<String, Manifest.Problem>> unavailable = new EnumMap<>(ResourceType.class);
+    private final Set<ResourceType> incomplete = new HashSet<>();
+    private final Map<ResourceType, String> nonces = new EnumMap<>(ResourceType.class);
+
+    private static Resource resource(ResourceType type, String name, int version) {
+        Message message = switch (type) {
+            case CLUSTER -> Message.of("type", "EDS").with("alt_stat_name", "v" + version);
+            case ENDPOINTS -> Message.of("policy.overprovisioning_factor", version);
+            case LISTENER ->
+                Message.of("stat_prefix", "v" + version)
+                        .with(
+                                "default_filter_chain.filters",
+                                List.of(Message.of(
+                                        "typed_config",
+                                        Message.any(ListenerOptions.HTTP_MANAGER)
+                                                .with("rds.route_config_name", name))));
+            default -> Message.of("max_direct_response_body_size_bytes", version);
+        };
+        return new Evaluator(_ -> null).get(new Named(type, name, message));
+    }
+
+    private record Named(ResourceType type, String name, Message message) implements ResourceKey {
+        @Override
+        public Resource compute(Reader reader) {
+            return Resource.of(this, message);
+        }
+    }
+
+    private void put(ResourceType type, String name, int version) {
+        remove(type, name);
+        available.computeIfAbsent(type, _ -> new TreeMap<>()).put(name, resource(type, name, version));
+    }
+
+    private void lose(ResourceType type, String name, boolean waiting) {
+        remove(type, name);
+        unavailable.computeIfAbsent(type, _ -> new TreeMap<>()).put(name, new Manifest.Problem("missing", waiting));
+    }
+
+    private void remove(ResourceType type, String name) {
+        available.computeIfAbsent(type, _ -> new TreeMap<>()).remove(name);
+        unavailable.computeIfAbsent(type, _ -> new TreeMap<>()).remove(name);
+    }
+
+    private List<String> publish() {
+        Map<ResourceType, ResourceSet> sets = new EnumMap<>(ResourceType.class);
+        for (ResourceType type : ResourceType.values()) {
+            Map<String, Manifest.Problem> missing = Map.copyOf(unavailable.getOrDefault(type, Map.of()));
+            sets.put(
+                    type,
+                    new ResourceSet(
+                            new TreeMap<>(available.getOrDefault(type, Map.of())),
+                            missing,
+                            incomplete.contains(type),
+                            missing.values().stream().anyMatch(Manifest.Problem::waiting)));
+        }
+        state.configure(new ProxyConfig("web", sets, List.of()));
+        return poll();
+    }
+
+    private List<String> poll() {
+        List<String> lines = new ArrayList<>();
+        for (DeltaResponse response : state.poll()) {
+            nonces.put(response.type(), response.nonce());
+            StringBuilder line = new StringBuilder(response.type().name());
+            response.resources().forEach(resource -> line.append(" +").append(resource.name()));
+            response.removed().forEach(name -> line.append(" -").append(name));
+            lines.add(line.toString());
+        }
+        return lines;
+    }
+
+    private List<String> subscribe(ResourceType type, Map<String, String> versions, String... names) {
+        state.receive(new DeltaRequest(null, type.typeUrl(), List.of(names), List.of(), versions, "", null));
+        return poll();
+    }
+
+    private List<String> subscribe(ResourceType type, String... names) {
+        return subscribe(type, Map.of(), names);
+    }
+
+    private List<String> reply(ResourceType type, @Nullable String error) {
+        String nonce = Objects.requireNonNull(nonces.get(type));
+        state.receive(new DeltaRequest(null, type.typeUrl(), List.of(), List.of(), Map.of(), nonce, error));
+        return poll();
+    }
+
+    private List<String> ack(ResourceType type) {
+        return reply(type, null);
+    }
+
+    private void putUpstream(String name) {
+        List.of(CLUSTER, ENDPOINTS, LISTENER, ROUTE).forEach(type -> put(type, name, 1));
+    }
+
+    private void start() {
+        putUpstream("db");
+        assertThat(publish()).isEmpty();
+        assertThat(subscribe(CLUSTER)).containsExactly("CLUSTER +db");
+        assertThat(subscribe(ENDPOINTS, "db")).containsExactly("ENDPOINTS +db");
+        assertThat(ack(CLUSTER)).isEmpty();
+        assertThat(subscribe(LISTENER)).isEmpty();
+        assertThat(ack(ENDPOINTS)).containsExactly("LISTENER +db");
+        assertThat(subscribe(ROUTE, "db")).containsExactly("ROUTE +db");
+        assertThat(ack(LISTENER)).isEmpty();
+        assertThat(state.isAcknowledged()).isFalse();
+        assertThat(ack(ROUTE)).isEmpty();
+        assertThat(state.isAcknowledged()).isTrue();
+    }
+
+    @Test
+    void countsNoncesAcrossTypesAndSendsNothingTwice() {
+        start();
+        assertThat(nonces.values()).containsExactly("00000001", "00000002", "00000003", "00000004");
+        assertThat(publish()).isEmpty();
+    }
+
+    @Test
+    void resendsChildrenAfterTheirParents() {
+        start();
+        put(CLUSTER, "db", 2);
+        put(LISTENER, "db", 2);
+        assertThat(publish()).containsExactly("CLUSTER +db", "ENDPOINTS +db");
+        assertThat(ack(CLUSTER)).isEmpty();
+        assertThat(ack(ENDPOINTS)).containsExactly("LISTENER +db", "ROUTE +db");
+    }
+
+    @Test
+    void resendsTheLastEndpointsIfTheCurrentOnesAreUnavailable() {
+        start();
+        lose(ENDPOINTS, "db", false);
+        assertThat(publish()).isEmpty();
+        put(CLUSTER, "db", 2);
+        assertThat(publish()).containsExactly("CLUSTER +db", "ENDPOINTS +db");
+    }
+
+    @Test
+    void switchesARouteOnlyToAWarmClusterAndRemovesTheOldOneLast() {
+        start();
+        remove(CLUSTER, "db");
+        remove(ENDPOINTS, "db");
+        put(CLUSTER, "db2", 1);
+        lose(ENDPOINTS, "db2", true);
+        put(ROUTE, "db", 2);
+        assertThat(publish()).containsExactly("CLUSTER +db2");
+        assertThat(subscribe(ENDPOINTS, "db2")).isEmpty();
+        assertThat(ack(CLUSTER)).isEmpty();
+        put(ENDPOINTS, "db2", 1);
+        assertThat(publish()).containsExactly("ENDPOINTS +db2");
+        assertThat(ack(ENDPOINTS)).containsExactly("ROUTE +db");
+        assertThat(ack(ROUTE)).containsExactly("CLUSTER -db");
+    }
+
+    @Test
+    void changingEndpointsAreMergedAndDoNotStarveListeners() {
+        start();
+        put(ENDPOINTS, "db", 2);
+        assertThat(publish()).containsExactly("ENDPOINTS +db");
+        put(ENDPOINTS, "db", 3);
+        put(LISTENER, "db", 2);
+        assertThat(publish()).isEmpty();
+        assertThat(ack(ENDPOINTS)).containsExactly("ENDPOINTS +db", "LISTENER +db", "ROUTE +db");
+    }
+
+    @Test
+    void holdsTheFirstClustersWhileOneIsLoadingButNotWhenItFailed() {
+        putUpstream("db");
+        lose(CLUSTER, "cache", true);
+        publish();
+        assertThat(subscribe(CLUSTER)).isEmpty();
+        assertThat(subscribe(LISTENER)).isEmpty();
+        lose(CLUSTER, "cache", false);
+        assertThat(publish()).containsExactly("CLUSTER +db");
+    }
+
+    @Test
+    void retriesARejectedResponseOnlyAfterTheNextChange() {
+        start();
+        put(LISTENER, "bad", 1);
+        put(LISTENER, "good", 1);
+        assertThat(publish()).containsExactly("LISTENER +bad +good");
+        assertThat(reply(LISTENER, "no such filter")).isEmpty();
+        assertThat(state.rejections()).containsExactly("Envoy rejected the listener update: no such filter");
+        remove(LISTENER, "bad");
+        assertThat(publish()).containsExactly("LISTENER +good -bad");
+        assertThat(ack(LISTENER)).isEmpty();
+        assertThat(state.rejections()).isEmpty();
+    }
+
+    @Test
+    void aReconnectingProxyKeepsWhatCannotBeBuiltNow() {
+        putUpstream("db");
+        lose(CLUSTER, "cache", false);
+        incomplete.add(LISTENER);
+        publish();
+        Map<String, String> clusters = Map.of("db", resource(CLUSTER, "db", 1).version(), "cache", "x", "gone", "x");
+        assertThat(subscribe(LISTENER, Map.of("db", resource(LISTENER, "db", 1).version(), "unknown", "x")))
+                .containsExactly("LISTENER");
+        assertThat(subscribe(CLUSTER, clusters)).containsExactly("CLUSTER");
+        assertThat(ack(CLUSTER)).isEmpty();
+        assertThat(ack(LISTENER)).isEmpty();
+        incomplete.clear();
+        assertThat(publish()).containsExactly("LISTENER -unknown");
+        assertThat(ack(LISTENER)).containsExactly("CLUSTER -gone");
+    }
+
+    @Test
+    void respondsToUnknownNamesOnlyIfTheTypeHasResources() {
+        put(CLUSTER, "db", 1);
+        publish();
+        assertThat(subscribe(ROUTE, "nope")).isEmpty();
+        assertThat(subscribe(CLUSTER, "*")).containsExactly("CLUSTER");
+    }
+
+    @Test
+    void ignoresUnknownTypesAndStaleNonces() {
+        start();
+        state.receive(new DeltaRequest(null, "type.googleapis.com/Nope", List.of(), List.of(), Map.of(), "", null));
+        put(ENDPOINTS, "db", 2);
+        assertThat(publish()).containsExactly("ENDPOINTS +db");
+        nonces.put(ENDPOINTS, "00000002");
+        assertThat(ack(ENDPOINTS)).isEmpty();
+        assertThat(state.isAcknowledged()).isFalse();
+    }
+}

@@ -1,0 +1,190 @@
+package dev.praetor.mesh.graph;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.envoy.resource.Derived;
+import dev.praetor.envoy.resource.Evaluator;
+import dev.praetor.envoy.resource.Key;
+import dev.praetor.envoy.resource.Reader;
+import dev.praetor.envoy.resource.UnavailableException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+final class GraphTest {
+
+    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final int INPUTS = 8;
+
+    private final Queue<Runnable> tasks = new ArrayDeque<>();
+    private final Map<Key<?>, Result<Integer>> values = new HashMap<>();
+    private final Map<Key<?>, Consumer<Result<Integer>>> watched = new HashMap<>();
+    private final List<Key<?>> computed = new ArrayList<>();
+    private final List<Key<?>> started = new ArrayList<>();
+
+    private final Graph graph = new Graph(tasks::add, new Inputs() {
+        @Override
+        @SuppressWarnings("unchecked") // All inputs are integers.
+        public <T> Watch watch(Key<T> key, Consumer<Result<T>> sink) {
+            Consumer<Result<Integer>> typed = result -> sink.accept((Result<T>) result);
+            assertThat(watched.put(key, typed)).as("earlier watch of %s", key).isNull();
+            started.add(key);
+            typed.accept(values.getOrDefault(key, Result.waitingFor(key)));
+            return () -> watched.remove(key);
+        }
+    });
+
+    private record Cell(int number) implements Key<Integer> {}
+
+    /** Reads lower formulas and cells. Which ones depends on the values read so far. */
+    private record Formula(long seed, int level, Consumer<Key<?>> onCompute) implements Derived<Integer> {
+
+        @Override
+        public Integer compute(Reader reader) {
+            onCompute.accept(this);
+            Random random = new Random(seed * 31 + level * 1_000_003L);
+            int sum = 0;
+            for (int reads = 1 + random.nextInt(4); reads > 0; reads--) {
+                int choice = random.nextInt(INPUTS) + sum;
+                Key<Integer> key = level == 0 || random.nextInt(4) == 0
+                        ? new Cell(choice % INPUTS)
+                        : new Formula(choice % 6, random.nextInt(level), onCompute);
+                boolean optional = random.nextBoolean();
+                try {
+                    sum += reader.get(key);
+                } catch (UnavailableException e) {
+                    if (!optional) {
+                        throw e;
+                    }
+                    sum += e.waiting() ? 1 : 2;
+                }
+            }
+            return sum % 3;
+        }
+    }
+
+    private Derived<Integer> derived(Function<Reader, Integer> function) {
+        return new Derived<>() {
+            @Override
+            public Integer compute(Reader reader) {
+                computed.add(this);
+                return function.apply(reader);
+            }
+        };
+    }
+
+    private void set(int cell, Result<Integer> result) {
+        values.put(new Cell(cell), result);
+        watched.getOrDefault(new Cell(cell), _ -> {}).accept(result);
+    }
+
+    private void run() {
+        computed.clear();
+        while (!tasks.isEmpty()) {
+            tasks.remove().run();
+        }
+    }
+
+    @Test
+    void equalsAFreshEvaluationAfterRandomChanges() {
+        Random random = new Random(SEED);
+        Consumer<Key<?>> onCompute = computed::add;
+        Map<Formula, Watch> observed = new HashMap<>();
+        Map<Formula, Result<Integer>> delivered = new HashMap<>();
+        for (int round = 0; round < 3000; round++) {
+            for (int changes = random.nextInt(4); changes >= 0; changes--) {
+                int cell = random.nextInt(INPUTS);
+                Formula formula = new Formula(random.nextInt(6), 2 + random.nextInt(3), onCompute);
+                switch (random.nextInt(12)) {
+                    case 0 -> set(cell, Result.waitingFor(new Cell(cell)));
+                    case 1 -> set(cell, Result.failed("cell " + cell));
+                    case 2, 3, 4 ->
+                        Optional.ofNullable(observed.remove(formula)).ifPresent(watch -> {
+                            watch.close();
+                            delivered.remove(formula);
+                        });
+                    case 5 ->
+                        observed.computeIfAbsent(
+                                formula, _ -> graph.observe(formula, result -> delivered.put(formula, result)));
+                    default -> set(cell, Result.of(random.nextInt(3)));
+                }
+            }
+            run();
+            assertThat(computed).as("seed %d, round %d", SEED, round).doesNotHaveDuplicates();
+
+            computed.clear();
+            Set<Key<?>> needed = new HashSet<>();
+            Evaluator fresh = new Evaluator(key -> {
+                needed.add(key);
+                return values.getOrDefault(key, Result.waitingFor(key)).get();
+            });
+            Map<Formula, Result<Integer>> expected = new HashMap<>();
+            observed.keySet().forEach(formula -> expected.put(formula, evaluate(fresh, formula)));
+            assertThat(delivered).as("seed %d, round %d", SEED, round).isEqualTo(expected);
+            assertThat(watched.keySet()).isEqualTo(needed);
+            assertThat(graph.size()).isEqualTo(needed.size() + computed.size());
+        }
+    }
+
+    private static Result<Integer> evaluate(Evaluator evaluator, Key<Integer> key) {
+        try {
+            return Result.of(evaluator.get(key));
+        } catch (UnavailableException e) {
+            return new Result.Unavailable<>(e);
+        }
+    }
+
+    @Test
+    void anEqualValueEndsTheWork() {
+        Derived<Integer> parity = derived(reader -> reader.get(new Cell(0)) % 2);
+        Derived<Integer> top = derived(reader -> reader.get(parity) + 10);
+        List<Integer> seen = new ArrayList<>();
+        set(0, Result.of(1));
+        graph.observe(top, result -> seen.add(result.get()));
+        run();
+
+        set(0, Result.of(3));
+        run();
+
+        assertThat(computed).containsExactly(parity);
+        assertThat(seen).containsExactly(11);
+    }
+
+    @Test
+    void anInputThatMovesBetweenReadersIsNotFetchedAgain() {
+        Derived<Integer> first = derived(reader -> reader.get(new Cell(0)) == 0 ? reader.get(new Cell(1)) : 0);
+        Derived<Integer> second = derived(reader -> reader.get(new Cell(0)) == 1 ? reader.get(new Cell(1)) : 0);
+        set(0, Result.of(0));
+        graph.observe(derived(reader -> reader.get(first) + reader.get(second)), _ -> {});
+        run();
+
+        set(0, Result.of(1));
+        run();
+
+        assertThat(started).containsExactly(new Cell(0), new Cell(1));
+    }
+
+    @Test
+    void aBugFailsOnlyItsValueUntilItsInputChanges() {
+        List<Result<Integer>> seen = new ArrayList<>();
+        set(0, Result.of(0));
+        graph.observe(derived(reader -> 6 / reader.get(new Cell(0))), seen::add);
+        run();
+        set(0, Result.of(2));
+        run();
+
+        assertThat(seen)
+                .containsExactly(
+                        Result.failed("internal error: java.lang.ArithmeticException: / by zero"), Result.of(3));
+    }
+}
