@@ -219,7 +219,7 @@ final class RemovalTest {
         RealConsul consul = RealConsul.needed();
         try (TestAgent client = TestAgent.start(consul, directory, client())) {
             register(client);
-            rejects(REMOVE_WEB, 409, "is not Praetor's", "consul services deregister -id=web-1", "\"Force\": true");
+            rejects(REMOVE_WEB, 409, "runs a Consul agent", "consul services deregister -id=web-1", "\"Force\": true");
             assertThat(isInCatalog()).isTrue();
             remove("{\"Node\": \"client\", \"ServiceID\": \"web-1\", \"Force\": true}", "catalog");
             assertThat(isInCatalog()).isFalse();

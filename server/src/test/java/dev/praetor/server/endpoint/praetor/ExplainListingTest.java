@@ -36,7 +36,7 @@ class ExplainListingTest {
         FAILED | node   | web    | not responding                | catalog     | praetor services deregister -datacenter=dc2 -node=n1 -id='a b'
         FAILED | node   | -      | not responding                | force-leave | curl -X PUT -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" -d '{"Node":"n1"}' "${CONSUL_HTTP_ADDR:-127.0.0.1:8500}/v1/praetor/remove?dc=dc2"
         LEFT   | node   | -      | about a minute                | catalog     | curl -X PUT -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" -d '{"Node":"n1"}' "${CONSUL_HTTP_ADDR:-127.0.0.1:8500}/v1/praetor/remove?dc=dc2"
-        -      | -      | web    | until somebody deregisters it | catalog     | praetor services deregister -datacenter=dc2 -node=n1 -id='a b'
+        -      | -      | web    | until a client deregisters it | catalog     | praetor services deregister -datacenter=dc2 -node=n1 -id='a b'
         """)
     void explainsHowToRemoveIt(String status, String role, String service, String reason, String by, String command) {
         Listed listed = new Listed(

@@ -131,7 +131,7 @@ class RemovalTest {
         RemoveReply refused = remove("web1", "web-1", false);
         assertThat(refused.removed()).isFalse();
         assertThat(refused.refusal())
-                .contains("is not Praetor's", "consul services deregister -id=web-1 ", "\"Force\": true");
+                .contains("runs a Consul agent", "consul services deregister -id=web-1 ", "\"Force\": true");
         assertThat(CatalogReads.service(state(), "web1", "web-1")).isNotNull();
         assertThat(remove("web1", "a'b; c", false).refusal()).contains("-id='a'\\''b; c' ");
         RemoveReply forced = remove("web1", "web-1", true);
