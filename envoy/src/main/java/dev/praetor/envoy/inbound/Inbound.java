@@ -52,6 +52,11 @@ public final class Inbound {
         }
     }
 
+    public static boolean isPublicListener(ResourceKey key) {
+        return key instanceof CustomPublicListener
+                || (key instanceof BoundListener bound && bound.body() instanceof PublicListener);
+    }
+
     private static String bindAddress(Proxy proxy, ProxySettings settings) {
         if (!settings.bindAddress().isEmpty()) {
             return settings.bindAddress();

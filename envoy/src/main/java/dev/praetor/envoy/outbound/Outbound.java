@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Adds the resources for a sidecar's upstreams to its manifest. A failing upstream does not affect the others. */
 public final class Outbound {
@@ -33,6 +34,7 @@ public final class Outbound {
     private final Reader reader;
     private final Caller caller;
     private final ListenerOptions options;
+    private final Map<String, Input.Chain> chains = new TreeMap<>();
 
     private Outbound(Manifest.Builder manifest, Reader reader, Caller caller, ListenerOptions options) {
         this.manifest = manifest;
@@ -41,7 +43,8 @@ public final class Outbound {
         this.options = options;
     }
 
-    public static void add(
+    /** Returns the discovery chains of the explicit upstreams, by upstream ID. */
+    public static Map<String, Input.Chain> add(
             Manifest.Builder manifest, Reader reader, Proxy proxy, ProxySettings settings, ListenerOptions options) {
         Caller caller = new Caller(
                 new MeshTls(proxy.service(), settings.sds()), proxy.datacenter(), settings.xdsFetchTimeout());
@@ -69,6 +72,7 @@ public final class Outbound {
         if (proxy.transparent()) {
             outbound.addTransparent(proxy, Set.copyOf(bound), configured);
         }
+        return outbound.chains;
     }
 
     static String subject(String upstreamId) {
@@ -81,6 +85,9 @@ public final class Outbound {
                 ? new QueryUpstream(
                         id, new Input.QueryInstances(upstream.destinationName(), datacenter), settings, caller)
                 : ServiceUpstream.of(id, upstream.destinationName(), datacenter, settings, caller);
+        if (destination instanceof ServiceUpstream service) {
+            chains.put(id, service.chain());
+        }
         manifest.attempt(subject(id), BACKEND_TYPES, () -> manifest.addAll(reader.get(destination)));
         manifest.attempt(
                 subject(id),

@@ -16,7 +16,11 @@ public final class UnavailableException extends RuntimeException {
     }
 
     public static UnavailableException waitingFor(Key<?> input) {
-        return new UnavailableException("waiting for the " + input.describe(), true, null);
+        return waiting("waiting for the " + input.describe());
+    }
+
+    public static UnavailableException waiting(String message) {
+        return new UnavailableException(message, true, null);
     }
 
     public static UnavailableException failed(String message) {

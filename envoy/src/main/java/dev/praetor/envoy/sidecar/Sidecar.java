@@ -7,6 +7,7 @@ import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.common.LocalCluster;
 import dev.praetor.envoy.common.MeshTls;
 import dev.praetor.envoy.common.ProxySettings;
+import dev.praetor.envoy.extension.Extensions;
 import dev.praetor.envoy.inbound.Inbound;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Proxy;
@@ -22,6 +23,7 @@ import dev.praetor.envoy.type.Message;
 import dev.praetor.envoy.type.UserJson;
 import dev.praetor.model.catalog.AccessLogsConfig;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The key of a sidecar proxy's manifest, from which all of its resources are reached. */
@@ -43,7 +45,8 @@ public record Sidecar(String node, String proxyId) implements Derived<Manifest> 
                 "local application", Set.of(ResourceType.CLUSTER), () -> manifest.add(localApp(proxy, settings)));
         ListenerOptions options = listenerOptions(proxy, settings, manifest);
         Inbound.add(manifest, reader, node, proxy, settings, options);
-        Outbound.add(manifest, reader, proxy, settings, options);
+        Map<String, Input.Chain> upstreams = Outbound.add(manifest, reader, proxy, settings, options);
+        Extensions.apply(manifest, reader, proxy, settings.protocol(), upstreams);
         return manifest.build();
     }
 

@@ -27,7 +27,7 @@ class RecordingsTest {
             "jwt-default-deny", ".*http_uri\\.timeout.*");
 
     static Stream<String> scenarios() {
-        return Recordings.names().stream().filter(name -> !name.startsWith("extension-"));
+        return Recordings.names().stream();
     }
 
     @ParameterizedTest
