@@ -1,7 +1,7 @@
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
           xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
-  <!-- A single jar for test servers. It omits the durable log, native code, the web UI, and all of Bouncy Castle except the hash that ACLs use. -->
+  <!-- A single jar for test servers. It omits the durable log, native code, the web UI, and the parts of Bouncy Castle that neither ACLs nor the mesh CA use. -->
   <id>server</id>
   <formats>
     <format>jar</format>
@@ -44,15 +44,29 @@
       <unpack>true</unpack>
       <useProjectArtifact>false</useProjectArtifact>
       <includes>
-        <include>org.bouncycastle:bcprov*</include>
+        <include>org.bouncycastle:*</include>
       </includes>
       <unpackOptions>
         <includes>
-          <include>org/bouncycastle/asn1/*.class</include>
-          <include>org/bouncycastle/asn1/x9/*.class</include>
+          <include>org/bouncycastle/asn1/**</include>
+          <include>org/bouncycastle/cert/*.class</include>
+          <include>org/bouncycastle/cert/jcajce/*.class</include>
+          <include>org/bouncycastle/cms/CMSException.class</include>
           <include>org/bouncycastle/crypto/*.class</include>
+          <include>org/bouncycastle/crypto/constraints/*.class</include>
           <include>org/bouncycastle/crypto/digests/*.class</include>
+          <include>org/bouncycastle/crypto/ec/*.class</include>
           <include>org/bouncycastle/crypto/params/*.class</include>
+          <include>org/bouncycastle/crypto/signers/*.class</include>
+          <include>org/bouncycastle/crypto/util/*.class</include>
+          <include>org/bouncycastle/internal/asn1/**</include>
+          <include>org/bouncycastle/jcajce/*.class</include>
+          <include>org/bouncycastle/jcajce/io/*.class</include>
+          <include>org/bouncycastle/jcajce/util/*.class</include>
+          <include>org/bouncycastle/math/**</include>
+          <include>org/bouncycastle/operator/**</include>
+          <include>org/bouncycastle/pkcs/*.class</include>
+          <include>org/bouncycastle/pqc/asn1/*.class</include>
           <include>org/bouncycastle/util/**</include>
         </includes>
       </unpackOptions>

@@ -5,7 +5,7 @@ import dev.praetor.base.go.GoParseException;
 import java.util.List;
 import java.util.Map;
 
-/** Checks settings of the service mesh as Consul does, though the mesh is not built yet (config.md 10.1, connect). Pure. */
+/** Checks settings of the service mesh as Consul does (config.md 10.1, connect). Pure. */
 final class MeshRules {
 
     private static final String FEDERATION = "connect.enable_mesh_gateway_wan_federation";

@@ -110,8 +110,11 @@ final class DescriptorsTest {
 
     @Test
     void wellKnownTypesMatchGooglesDefinitions() throws Exception {
-        for (Descriptor expected :
-                List.of(Struct.getDescriptor(), Value.getDescriptor(), com.google.protobuf.Duration.getDescriptor())) {
+        for (Descriptor expected : List.of(
+                Struct.getDescriptor(),
+                Value.getDescriptor(),
+                com.google.protobuf.Duration.getDescriptor(),
+                com.google.protobuf.Timestamp.getDescriptor())) {
             // JSON names are optional, because they follow from the field names.
             assertThat(load("google.protobuf", expected.getName()).toProto())
                     .hasToString(expected.toProto().toString().replaceAll(" *json_name: .*\n", ""));
@@ -231,12 +234,12 @@ final class DescriptorsTest {
     }
 
     private Object value(FieldDescriptor field, int depth) {
-        boolean duration = field.getContainingType().getName().equals("Duration");
+        boolean nanos = field.getName().equals("nanos");
         return switch (field.getType()) {
             case STRING -> "aä".repeat(random.nextInt(1 << random.nextInt(7))) + random.nextInt(100);
             case BYTES -> ByteString.copyFromUtf8("b".repeat(random.nextInt(200)));
             case BOOL -> random.nextBoolean();
-            case INT32 -> duration ? random.nextInt(1_000_000_000) : random.nextInt() >> random.nextInt(32);
+            case INT32 -> nanos ? random.nextInt(1_000_000_000) : random.nextInt() >> random.nextInt(32);
             case UINT32 -> random.nextInt(Integer.MAX_VALUE);
             case INT64 -> random.nextLong(1L << 40);
             case UINT64 -> random.nextLong() >>> random.nextInt(64);

@@ -82,6 +82,7 @@ record Scenarios(Path scratch, Map<String, String> environment) {
             "chain-basic",
             "chain-l7",
             "chain-peer-targets",
+            "connect-ca",
             "merge-central-config",
             "config-enterprise-refused",
             "config-entries",
@@ -196,6 +197,7 @@ record Scenarios(Path scratch, Map<String, String> environment) {
             "wan-query-failover",
             "wan-translate",
             "wan-unknown-dc",
+            "primary-ca",
             "primary-config");
 
     /**

@@ -211,7 +211,10 @@ final class CaManager {
         } else if (!previous.provider().equals(next.provider())) {
             previous.provider().close();
         }
-        schedule(MAINTENANCE_PERIOD);
+        // A new leader may have resumed with an intermediate that its predecessor did not renew.
+        boolean overdue =
+                previous == null && CaProvider.isDueForRenewal(next.signer().certificate(), tools.now());
+        schedule(overdue ? MIN_RETRY : MAINTENANCE_PERIOD);
         if (!tools.isPrimary()) {
             watchPrimary(0);
         }

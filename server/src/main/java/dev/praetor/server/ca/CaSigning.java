@@ -1,7 +1,6 @@
 package dev.praetor.server.ca;
 
 import dev.praetor.base.go.GoQuote;
-import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.SigningRequest;
 import dev.praetor.base.pki.SubjectNames;
 import dev.praetor.base.reply.Reply;
@@ -47,11 +46,7 @@ record CaSigning(CaTools tools, CaManager manager) {
                 LeafCsr.rejectServerNames(
                         leaf.names(), tools.settings().connect().domain());
                 return manager.log().nextIndex().map(index -> {
-                    CARoot active = CaTables.activeRoot(tools.state());
-                    // An agent that has already seen the new root would take this leaf for a renewed one.
-                    if (active == null || !active.id().equals(authority.root().id())) {
-                        throw new TryAgainException("the CA's root was rotated while the certificate was being signed");
-                    }
+                    requireActive(authority);
                     return csr.issued(leaf, authority.root(), index);
                 });
             });
@@ -70,7 +65,10 @@ record CaSigning(CaTools tools, CaManager manager) {
                                 + " is not valid for our domain " + GoQuote.quote(expected));
                     }
                     requireValid("root", authority.root().notAfter());
-                    return authority.signer().signIntermediate(request).map(Certificate::pem);
+                    return authority.signer().signIntermediate(request).map(signed -> {
+                        requireActive(authority);
+                        return signed.pem();
+                    });
                 }));
     }
 
@@ -79,6 +77,14 @@ record CaSigning(CaTools tools, CaManager manager) {
             request.verify();
             return request;
         });
+    }
+
+    /** A caller that has already seen a new root must not receive a certificate from the old one. */
+    private void requireActive(Authority authority) {
+        CARoot active = CaTables.activeRoot(tools.state());
+        if (active == null || !active.id().equals(authority.root().id())) {
+            throw new TryAgainException("the CA's root was rotated while the certificate was being signed");
+        }
     }
 
     private void requireValid(String what, Instant notAfter) {
