@@ -123,7 +123,9 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
                 differing.add(id);
             } else if (!check.check().output().equals(known.output())) {
                 // The first output is sent at once. Without it, a check that starts critical would show no reason.
-                (!known.output().isEmpty() && rules.mayWait().test(id) ? deferred : differing).add(id);
+                // An alias check only repeats another check, so its output waits as in Consul.
+                boolean first = known.output().isEmpty() && !known.type().equals("alias");
+                (!first && rules.mayWait().test(id) ? deferred : differing).add(id);
             }
         }
 
