@@ -20,6 +20,7 @@ import dev.praetor.grpc.PublicMethods;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.proto.Service;
 import dev.praetor.mesh.ads.AdsServer;
+import dev.praetor.mesh.ads.Fleet;
 import dev.praetor.mesh.ads.ProxyStatuses;
 import dev.praetor.mesh.dataplane.DataplaneProto;
 import dev.praetor.mesh.dataplane.DataplaneService;
@@ -136,6 +137,9 @@ public final class AgentMesh {
         AdsServer started = ads;
         if (started == null) {
             started = new AdsServer(environment(server), AdsServer.newPool(), metrics);
+            if (server != null && config.settings().flag("performance.enable_xds_load_balancing", true)) {
+                started.balance(() -> Fleet.of(server));
+            }
             ads = started;
         }
         return started;

@@ -200,11 +200,7 @@ final class XdsTest {
             nextListeners(call, null);
             deleteToken(registrar);
             deny("mallory", "local");
-            // A change of token may also renew the certificate.
-            String listeners;
-            do {
-                listeners = nextListeners(call, null);
-            } while (!listeners.contains("svc/mallory"));
+            assertThat(nextListeners(call, null)).contains("svc/mallory");
             eventually(() -> assertThat(statuses("local", ROOT)).contains("synced"));
         }
     }

@@ -20,6 +20,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,9 +28,13 @@ import java.util.stream.Stream;
 public final class AdsServer implements BidiStreamHandler {
 
     /** How often idle streams resolve their tokens, to notice those that expired or changed. */
-    static final Duration REAUTHORIZE_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration REAUTHORIZE_INTERVAL = Duration.ofSeconds(5);
+
+    private static final Duration BALANCE_INTERVAL = Duration.ofSeconds(10);
 
     private final AdsStream.Context context;
+    private final Executor pool;
+    private final Metrics metrics;
     private final Set<AdsStream> streams = ConcurrentHashMap.newKeySet();
 
     /**
@@ -39,13 +44,15 @@ public final class AdsServer implements BidiStreamHandler {
      */
     @SuppressWarnings("ReferenceEquality") // The constant is a sentinel.
     public AdsServer(Environment agent, Executor pool, Metrics metrics) {
+        this.pool = pool;
+        this.metrics = metrics;
         context = new AdsStream.Context(
                 agent,
                 new Graphs(agent, pool),
                 new NameBudget(Runtime.getRuntime().maxMemory() / 8),
                 metrics.sample("xds.server.streamStart"),
                 metrics.counter("xds.server.rejected"));
-        metrics.collector(() -> collect(metrics));
+        metrics.collector(this::collect);
         if (agent.grants() != Grants.UNLIMITED) {
             reauthorizeAll();
         }
@@ -76,6 +83,27 @@ public final class AdsServer implements BidiStreamHandler {
         return stream::receive;
     }
 
+    /** Starts moving streams above this server's share to other servers. New streams are never rejected. */
+    public void balance(Supplier<Fleet> fleet) {
+        context.agent().timers().schedule(BALANCE_INTERVAL, () -> {
+            balance(fleet);
+            pool.execute(() -> Tasks.run("xds_balance", () -> drainExcess(fleet)));
+        });
+    }
+
+    private void drainExcess(Supplier<Fleet> fleet) {
+        List<AdsStream> movable = streams.stream().filter(AdsStream::isMovable).toList();
+        if (movable.isEmpty()) {
+            return;
+        }
+        Fleet current = fleet.get();
+        metrics.gauge("xds.server.idealStreamsMax").set(current.share());
+        for (AdsStream stream : movable.subList(0, current.toMove(movable.size()))) {
+            stream.drain();
+            metrics.counter("xds.server.streamDrained").increment();
+        }
+    }
+
     private void reauthorizeAll() {
         context.agent().timers().schedule(REAUTHORIZE_INTERVAL, this::reauthorizeAll);
         streams.forEach(stream -> Tasks.run("xds_reauthorize", stream::reauthorize));
@@ -88,7 +116,7 @@ public final class AdsServer implements BidiStreamHandler {
                 .toList();
     }
 
-    private void collect(Metrics metrics) {
+    private void collect() {
         metrics.gauge("xds.server.streams", new Label("version", "v3")).set(streams.size());
         metrics.gauge("xds.server.streamsUnauthenticated").set((double)
                 streams.stream().filter(stream -> !stream.hasToken()).count());

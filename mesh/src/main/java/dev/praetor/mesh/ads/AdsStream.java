@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One proxy's stream. Confined to the connection's event loop, except for {@link #status} and {@link #reauthorize}. */
+/** One proxy's stream. Confined to the connection's event loop, except where noted. */
 final class AdsStream implements ProxyFeed.Listener {
 
     private static final Logger log = LoggerFactory.getLogger("agent.envoy.xds");
 
     /** How long changes other than endpoints are collected. Replacing a listener drains its connections. */
-    static final Duration BATCH_DELAY = Duration.ofMillis(50);
+    private static final Duration BATCH_DELAY = Duration.ofMillis(50);
 
     /** What all streams share. */
     record Context(Environment agent, Graphs graphs, NameBudget names, Sample starts, Sample rejections) {}
@@ -249,6 +249,20 @@ final class AdsStream implements ProxyFeed.Listener {
     /** Resolves the tokens again. Thread-safe. */
     void reauthorize() {
         responder.loop().execute(feed::authorize);
+    }
+
+    /** Returns whether the proxy comes from the catalog, so that any server could serve it. Thread-safe. */
+    boolean isMovable() {
+        ProxyStatus current = status;
+        return current != null
+                && !current.service().isEmpty()
+                && !current.node().equalsIgnoreCase(context.agent().node());
+    }
+
+    /** Ends the stream, so that the proxy connects to another server. Thread-safe. */
+    void drain() {
+        responder.end(new Status(
+                Status.Code.RESOURCE_EXHAUSTED, "this server has too many xDS streams open, please try another"));
     }
 
     @Override
