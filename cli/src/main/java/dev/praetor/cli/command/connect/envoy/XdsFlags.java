@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The flags that say how Envoy reaches the agent. */
 final class XdsFlags {
@@ -55,12 +56,14 @@ final class XdsFlags {
 
     BootstrapOptions.Agent resolve(ConsulClient agent, ClientFlags http, Terminal terminal) throws ClientException {
         String target = orVariable(address, "CONSUL_GRPC_ADDR", terminal);
-        if (target.isEmpty()) {
-            target = discover(agent, terminal);
-        }
         String file = orVariable(caFile, "CONSUL_GRPC_CACERT", terminal);
         String directory = orVariable(caPath, "CONSUL_GRPC_CAPATH", terminal);
         boolean hasCa = !file.isEmpty() || !directory.isEmpty();
+        if (target.isEmpty()) {
+            boolean hasHttpCa =
+                    !http.caFile(terminal).isEmpty() || !http.caPath(terminal).isEmpty();
+            target = discover(agent, hasCa || hasHttpCa, terminal);
+        }
         boolean unix = target.startsWith(UNIX);
         Message endpoint = unix
                 ? Message.of("pipe.path", target.substring(UNIX.length()))
@@ -79,24 +82,30 @@ final class XdsFlags {
         return flag.isGiven() ? flag.get() : terminal.variable(variable);
     }
 
-    /** Asks the agent for its port, preferring TLS. That needs {@code agent:read}, which proxies often lack. */
-    private static String discover(ConsulClient agent, Terminal terminal) throws ClientException {
+    /** Asks the agent for its port. That needs {@code agent:read}, which proxies often lack. */
+    private static String discover(ConsulClient agent, boolean preferTls, Terminal terminal) throws ClientException {
         AgentResponse response = agent.get(new Target("/v1/agent/self"));
         if (response.status() != 403) {
             Message xds = ProxyRegistration.object(
                     ProxyRegistration.object(response.json()).get("xDS"));
             Message ports = ProxyRegistration.object(xds.get("Ports"));
-            if (ports.get("TLS") instanceof JsonNumber port && port.doubleValue() > 0) {
-                return "https://localhost:" + port;
+            int tls = enabledPort(ports.get("TLS"));
+            int plaintext = enabledPort(ports.get("Plaintext"));
+            if (tls > 0 && (preferTls || plaintext == 0)) {
+                return "https://localhost:" + tls;
             }
-            if (xds.get("Port") instanceof JsonNumber port && port.doubleValue() > 0) {
-                return "localhost:" + port;
+            if (plaintext > 0) {
+                return "localhost:" + plaintext;
             }
         }
         String reason = response.status() == 403 ? "the token lacks agent:read" : "the agent reports no gRPC port";
         terminal.error()
                 .println("Warning: using " + DEFAULT_ADDRESS + " for xDS, because " + reason + ". Set -grpc-addr.");
         return DEFAULT_ADDRESS;
+    }
+
+    private static int enabledPort(@Nullable Object json) {
+        return json instanceof JsonNumber port ? Math.max(0, (int) port.doubleValue()) : 0;
     }
 
     /** Resolves {@code HOST:PORT}, preferring IPv4, because Envoy's static addresses must be IP addresses. */

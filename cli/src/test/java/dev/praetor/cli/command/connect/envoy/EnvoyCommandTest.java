@@ -53,7 +53,7 @@ class EnvoyCommandTest {
     }
 
     @Test
-    void prefersTheTlsPortAndCopiesOnlyCertificates() throws IOException {
+    void prefersTheTlsPortGivenACaAndCopiesOnlyCertificates() throws IOException {
         agent.response(
                 "GET /v1/agent/self", "{\"xDS\": {\"Port\": 7503, \"Ports\": {\"Plaintext\": 7502, \"TLS\": 7503}}}");
         Path ca = Files.writeString(
@@ -61,6 +61,8 @@ class EnvoyCommandTest {
         assertThat(envoy("-proxy-id p -bootstrap -grpc-ca-file " + ca).out())
                 .contains("\"port_value\": 7503", "QQ==")
                 .doesNotContain("secret");
+        assertThat(envoy("-proxy-id p -bootstrap").out()).contains("\"port_value\": 7502");
+        agent.response("GET /v1/agent/self", "{\"xDS\": {\"Ports\": {\"Plaintext\": -1, \"TLS\": 7503}}}");
         assertThat(envoy("-proxy-id p -bootstrap").error()).contains("will not verify");
     }
 
