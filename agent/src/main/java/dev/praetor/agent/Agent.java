@@ -1,6 +1,7 @@
 package dev.praetor.agent;
 
 import dev.praetor.agent.acl.AgentTokens;
+import dev.praetor.agent.autoconfig.ClientEnrollment;
 import dev.praetor.agent.cache.AgentCache;
 import dev.praetor.agent.check.ScriptPermission;
 import dev.praetor.agent.cluster.GossipPools;
@@ -389,6 +390,11 @@ public final class Agent implements AutoCloseable {
         }
     }
 
+    /** Renews the certificate of a client agent with {@code auto_encrypt} or {@code auto_config}. */
+    public void renew(ClientEnrollment enrollment) {
+        enrollment.keepCurrent(meshCertificates, access.tokens()::ofAgent);
+    }
+
     /** The configuration that the agent started with; a reload does not change it. */
     public RuntimeConfig startupConfig() {
         return config;
@@ -439,8 +445,7 @@ public final class Agent implements AutoCloseable {
         GossipPools joined = openPools(controls);
         core.become(
                 config.node().server()
-                        ? ServerCore.start(
-                                config, () -> current, nodeId, joined, tls.internal(), metrics, access, controls)
+                        ? ServerCore.start(config, () -> current, nodeId, joined, tls, metrics, access, controls)
                         : ClientCore.start(
                                 config,
                                 () -> current,

@@ -2,6 +2,7 @@ package dev.praetor.agent;
 
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.acl.ServerPermissions;
+import dev.praetor.agent.autoconfig.ServerEnrollment;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.cluster.ServerNetwork;
 import dev.praetor.agent.config.RuntimeConfig;
@@ -17,6 +18,7 @@ import dev.praetor.agent.telemetry.LogTelemetry;
 import dev.praetor.agent.telemetry.MeteredServer;
 import dev.praetor.agent.telemetry.RpcTelemetry;
 import dev.praetor.agent.telemetry.ServerTelemetry;
+import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.consensus.Consensus;
@@ -27,11 +29,12 @@ import dev.praetor.grpc.ServerMethods;
 import dev.praetor.grpc.http2.GrpcLimits;
 import dev.praetor.grpc.http2.GrpcPort;
 import dev.praetor.protocol.Router;
-import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.route.MsgpackRouter;
+import dev.praetor.server.settings.Enrollment;
 import dev.praetor.server.snapshot.SnapshotService;
+import dev.praetor.state.connect.ListCaRoots;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.Supplier;
@@ -54,7 +57,7 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
      * Starts a server. Blocks while reading the Raft log.
      *
      * @param current the current configuration, replaced on reload
-     * @param security the TLS configuration for incoming and outgoing connections
+     * @param tls the TLS configuration for incoming and outgoing connections
      * @throws UncheckedIOException with Consul's message, if the port cannot be bound
      */
     static ServerCore start(
@@ -62,16 +65,20 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
             Supplier<RuntimeConfig> current,
             String nodeId,
             GossipPools gossip,
-            TransportSecurity security,
+            AgentTls tls,
             Metrics metrics,
             AccessControl access,
             HostContext controls) {
+        boolean enrolls = ServerEnrollment.isEnabled(config);
+        Enrollment enrollment = enrolls
+                ? new ServerEnrollment(config, tls, gossip.pools().lan(), controls.time(), controls.blocking())
+                : Enrollment.NONE;
         ServerNetwork network = controls.environment().hasServerPorts()
                 ? new ServerNetwork(
                         config,
                         gossip.servers(),
                         () -> limits(current.get().consensus()),
-                        security,
+                        tls.internal(),
                         new RpcTelemetry(metrics),
                         metrics)
                 : null;
@@ -80,7 +87,12 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
             node = controls.environment()
                     .start(
                             ServerSettingsFactory.from(
-                                    config, nodeId, current, access::around, access.tokens()::ofReplication),
+                                    config,
+                                    nodeId,
+                                    current,
+                                    access::around,
+                                    access.tokens()::ofReplication,
+                                    enrollment),
                             controls.time(),
                             gossip.pools(),
                             new LogTelemetry(metrics),
@@ -92,6 +104,10 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
                 network.close();
             }
             throw failure;
+        }
+        if (enrolls) {
+            tls.trustMesh(() ->
+                    new ListCaRoots().run(node.consensus().snapshot()).value().all());
         }
         RpcRateLimiter limiter = new RpcRateLimiter(
                 () -> current.get().requestLimits(),

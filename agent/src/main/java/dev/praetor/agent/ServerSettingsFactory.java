@@ -7,6 +7,7 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.base.Version;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.auth.TokenResolver;
+import dev.praetor.server.settings.Enrollment;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.settings.ServerTimings;
@@ -33,7 +34,8 @@ final class ServerSettingsFactory {
             String nodeId,
             Supplier<RuntimeConfig> current,
             UnaryOperator<TokenResolver> around,
-            Supplier<String> replicationToken) {
+            Supplier<String> replicationToken,
+            Enrollment enrollment) {
         NetworkConfig network = config.network();
         return new ServerSettings(
                 config.node().datacenter(),
@@ -76,7 +78,7 @@ final class ServerSettingsFactory {
                 config.node().primaryDatacenter().equals(config.node().datacenter())
                         ? config.consensus().firstEntries()
                         : List.of(),
-                ConnectConfig.of(config.settings()));
+                ConnectConfig.of(config.settings()).withEnrollment(enrollment));
     }
 
     private static AclSettings acl(RuntimeConfig config, UnaryOperator<TokenResolver> around) {

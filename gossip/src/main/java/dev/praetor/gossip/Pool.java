@@ -87,6 +87,11 @@ public interface Pool extends AutoCloseable {
     /** Returns whether gossip is encrypted. */
     boolean encrypted();
 
+    /** Returns the key that this member encrypts with, in Base64, or an empty string if there is none. */
+    default String primaryKey() {
+        return "";
+    }
+
     /**
      * Returns statistics under serf's names, such as {@code members}, {@code failed}, {@code left},
      * {@code health_score} and {@code event_time}.

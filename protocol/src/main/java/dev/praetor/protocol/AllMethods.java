@@ -21,6 +21,7 @@ public final class AllMethods {
                     ConnectCaMethods.class,
                     CoordinateMethods.class,
                     DiscoveryChainMethods.class,
+                    EnrollmentMethods.class,
                     FeatureMethods.class,
                     FederationMethods.class,
                     HealthMethods.class,

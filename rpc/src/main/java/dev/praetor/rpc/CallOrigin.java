@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record CallOrigin(InetSocketAddress address, boolean insecure) {
 
+    /** Returns whether a method is served on insecure connections, and on no others. */
+    public static boolean isInsecureMethod(String method) {
+        return method.equals("AutoEncrypt.Sign") || method.equals("AutoConfig.InitialConfiguration");
+    }
+
     /** Formats the origin as in Consul's logs: {@code from=10.0.0.1:50534}. */
     public String from() {
         return from(address);

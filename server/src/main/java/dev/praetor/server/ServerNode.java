@@ -25,6 +25,7 @@ import dev.praetor.server.endpoint.ca.CaModule;
 import dev.praetor.server.endpoint.catalog.CatalogModule;
 import dev.praetor.server.endpoint.config.ConfigModule;
 import dev.praetor.server.endpoint.coordinate.CoordinateModule;
+import dev.praetor.server.endpoint.enroll.EnrollmentModule;
 import dev.praetor.server.endpoint.event.EventModule;
 import dev.praetor.server.endpoint.federation.FederationModule;
 import dev.praetor.server.endpoint.health.HealthModule;
@@ -192,6 +193,7 @@ public final class ServerNode implements AutoCloseable {
                 new CaModule(),
                 new CatalogModule(),
                 new CoordinateModule(),
+                new EnrollmentModule(),
                 new FeatureModule(),
                 new FederationModule(),
                 new HealthModule(),

@@ -127,7 +127,7 @@ public final class TestServer implements AutoCloseable {
                 ServerTimings.DEFAULT,
                 WatchSettings.DEFAULT,
                 List.of(),
-                ConnectSettings.DEFAULT);
+                ConnectSettings.DEFAULT.withEnrollment(new AutoEncryptOnly()));
     }
 
     /** An RPC in progress and its outcome. */

@@ -94,7 +94,6 @@ final class ConfigBuilder {
         definitions.check();
         MeshRules.checkProvider(settings);
         new RoleRules(settings, server).check(config);
-        UnsupportedKeys.check(settings);
         return config;
     }
 

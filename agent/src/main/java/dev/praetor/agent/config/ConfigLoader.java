@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads all configuration sources, merges them in order and validates the result (config.md sections 1 and 10). Not
@@ -47,17 +48,28 @@ public final class ConfigLoader {
      * @throws ConfigException for the first error
      */
     public static RuntimeConfig load(ConfigSources sources, HostAddresses host) throws ConfigException {
-        return new ConfigLoader(sources, host).run();
+        return load(sources, host, null);
     }
 
-    private RuntimeConfig run() throws ConfigException {
+    /**
+     * Loads the configuration on top of the settings from {@code auto_config}.
+     *
+     * @param defaults a JSON configuration file that every other source overrides
+     */
+    public static RuntimeConfig load(ConfigSources sources, HostAddresses host, byte @Nullable [] defaults)
+            throws ConfigException {
+        return new ConfigLoader(sources, host).run(defaults);
+    }
+
+    private RuntimeConfig run(byte @Nullable [] defaults) throws ConfigException {
         if (!sources.format().isEmpty()
                 && !sources.format().equals("hcl")
                 && !sources.format().equals("json")) {
             throw new ConfigException("config: -config-format must be either 'hcl' or 'json'");
         }
-        Map<String, Object> tree = Merge.of(new LinkedHashMap<>(), sources.listFlags());
         SourceFiles files = new SourceFiles(table, sources.format(), warnings);
+        Map<String, Object> tree = defaults == null ? Map.of() : files.parse("auto-config", defaults, true);
+        tree = Merge.of(tree, sources.listFlags());
         for (String path : sources.paths()) {
             for (Map<String, Object> source : files.read(path)) {
                 tree = Merge.of(tree, source);

@@ -1,6 +1,7 @@
 package dev.praetor.agent.config;
 
 import dev.praetor.server.settings.ConnectSettings;
+import dev.praetor.server.settings.Enrollment;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -47,7 +48,8 @@ public final class ConnectConfig {
                 config,
                 domain.endsWith(".") ? domain.substring(0, domain.length() - 1) : domain,
                 issuesToAgents || !provider.isEmpty() || !config.isEmpty(),
-                settings.text("default_intention_policy", ""));
+                settings.text("default_intention_policy", ""),
+                Enrollment.NONE);
     }
 
     /** Returns {@code connect.ca_config} with the keys of the HTTP API. */

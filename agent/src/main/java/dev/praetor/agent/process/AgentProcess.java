@@ -2,6 +2,7 @@ package dev.praetor.agent.process;
 
 import dev.praetor.agent.Agent;
 import dev.praetor.agent.HostContext;
+import dev.praetor.agent.autoconfig.ClientEnrollment;
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
@@ -27,8 +28,10 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.task.ParallelTasks;
 import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Clock;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.consensus.FatalErrorHandler;
+import dev.praetor.protocol.RpcException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -38,6 +41,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,6 +61,9 @@ public final class AgentProcess {
     private final PrintStream out;
     private final OutputStream logStream;
     private final PrintStream errors;
+
+    /** The settings from {@code auto_config}, as a JSON configuration file. */
+    private volatile byte @Nullable [] clusterSettings;
 
     /**
      * Creates the process without starting it.
@@ -91,7 +99,9 @@ public final class AgentProcess {
         CompilerPriority.lower();
         config.warnings().forEach(log::warn);
         config.unbuilt().forEach(log::warn);
-        int code = serve(config, nodeId, tls, logs);
+        int code = AgentTls.enrolls(config)
+                ? enrollAndServe(config, nodeId, tls, logs)
+                : serve(config, nodeId, tls, logs, _ -> {});
         log.atInfo().addKeyValue("code", code).log("Exit code");
         logs.close();
         return code;
@@ -99,7 +109,7 @@ public final class AgentProcess {
 
     private RuntimeConfig load() throws StartException {
         try {
-            return ConfigLoader.load(sources, HostAddresses.ofThisMachine());
+            return ConfigLoader.load(sources, HostAddresses.ofThisMachine(), clusterSettings);
         } catch (ConfigException e) {
             throw new StartException(e.text(), e.advice());
         }
@@ -134,7 +144,23 @@ public final class AgentProcess {
         return directory.nodeId(configured, created);
     }
 
-    private int serve(RuntimeConfig config, String nodeId, AgentTls tls, Logs logs) {
+    /** Waits for a certificate and, with {@code auto_config}, for the rest of the configuration. */
+    private int enrollAndServe(RuntimeConfig local, String nodeId, AgentTls tls, Logs logs) {
+        try (ClientEnrollment enrollment = new ClientEnrollment(local, tls, Clock.SYSTEM)) {
+            enrollment.enroll();
+            clusterSettings = enrollment.configFile();
+            RuntimeConfig config = load();
+            tls.become(AgentTls.load(config));
+            return serve(config, nodeId, tls, logs, agent -> agent.renew(enrollment));
+        } catch (StartException | TlsException | RpcException e) {
+            log.atError().addKeyValue("error", e.getMessage()).log("Error starting agent");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return 1;
+    }
+
+    private int serve(RuntimeConfig config, String nodeId, AgentTls tls, Logs logs, Consumer<Agent> started) {
         CompletableFuture<ShutdownMode> ending = new CompletableFuture<>();
         ServiceManager manager = ServiceManager.of(System.getenv());
         Reloads reloads = new Reloads(this::load, logs, manager, config.autoReload());
@@ -149,6 +175,7 @@ public final class AgentProcess {
             StartRules.check(config);
             PidFile pidFile = PidFile.write(config.logging().pidFile());
             Agent agent = Agent.start(config, nodeId, tls, controls);
+            started.accept(agent);
             reloads.begin(agent);
             signals.started(() -> {
                 errors.print(agent.metricsText());

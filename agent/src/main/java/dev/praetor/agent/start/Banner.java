@@ -41,7 +41,11 @@ public final class Banner {
                 out,
                 "Gossip Encryption",
                 Boolean.toString(!config.gossip().encrypt().isEmpty()));
-        line(out, "Auto-Encrypt-TLS", "false");
+        line(
+                out,
+                "Auto-Encrypt-TLS",
+                Boolean.toString(config.settings().flag("auto_encrypt.tls", false)
+                        || config.settings().flag("auto_encrypt.allow_tls", false)));
         line(out, "ACL Enabled", Boolean.toString(config.acl().enabled()));
         if (server) {
             line(out, "Reporting Enabled", "false");

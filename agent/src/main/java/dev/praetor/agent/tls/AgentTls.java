@@ -5,24 +5,34 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
 import dev.praetor.base.tls.CaCertificates;
 import dev.praetor.base.tls.Identity;
+import dev.praetor.base.tls.PemText;
 import dev.praetor.base.tls.ServerTls;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.base.tls.TlsLibrary;
+import dev.praetor.model.connect.CARoot;
 import dev.praetor.rpc.TransportSecurity;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The certificates and CAs loaded from the configured files, for the HTTPS, gRPC and server ports and optionally for
- * checks. Thread-safe. A reload replaces all of them atomically and does not affect open connections.
+ * checks, combined with those from the cluster ({@link AutoTls}). Thread-safe. A reload replaces all of them atomically and does not affect open connections.
  */
 public final class AgentTls {
 
     /** The certificate and CAs of one listener. */
     private record Material(@Nullable Identity identity, List<X509Certificate> cas) {
+
+        /** Adds the mesh's roots and, if none is configured, its certificate. */
+        Material with(AutoTls auto, boolean useCertificate) {
+            return new Material(
+                    identity == null && useCertificate ? auto.identity() : identity,
+                    AutoTls.union(cas, auto.meshCas()));
+        }
 
         /** Builds the TLS configuration of a client-facing port. */
         ServerTls serverTls(String protocol, TlsConfig.Listener listener) throws TlsException {
@@ -52,11 +62,24 @@ public final class AgentTls {
         }
     }
 
-    /** The result of one load. */
-    private record Loaded(
-            ServerTls https, ServerTls grpc, CheckTls checks, InternalTls internal, List<CertificateExpiry> terms) {}
+    /** The contents of the configured files. */
+    private record Configured(RuntimeConfig config, Material internal, Material grpc, Material https) {}
 
+    /** The TLS configurations that result from the files and the cluster's material. */
+    private record Loaded(
+            Configured configured,
+            AutoTls auto,
+            ServerTls https,
+            ServerTls grpc,
+            CheckTls checks,
+            InternalTls internal,
+            List<CertificateExpiry> terms) {}
+
+    /** Written under this object's lock. */
     private volatile Loaded loaded;
+
+    private volatile Supplier<List<CARoot>> meshRoots = List::of;
+    private volatile List<CARoot> trustedRoots = List.of();
 
     private AgentTls(Loaded loaded) {
         this.loaded = loaded;
@@ -68,22 +91,62 @@ public final class AgentTls {
      * @throws TlsException with Consul's message, if a file is unusable
      */
     public static AgentTls load(RuntimeConfig config) throws TlsException {
-        return new AgentTls(read(config));
+        return new AgentTls(build(read(config), AutoTls.NONE));
     }
 
     /** Switches to the certificates that {@code other} loaded. */
-    public void become(AgentTls other) {
-        loaded = other.loaded;
+    public synchronized void become(AgentTls other) {
+        loaded = loaded.auto().equals(AutoTls.NONE) ? other.loaded : rebuild(other.loaded.configured(), loaded.auto());
+    }
+
+    /** Switches to a client agent's new certificate or roots. */
+    public synchronized void use(AutoTls auto) {
+        loaded = rebuild(loaded.configured(), auto);
+    }
+
+    /**
+     * Makes a server trust client certificates of the mesh CA.
+     *
+     * @param roots reads the replicated state; called for each connection, so a new root is trusted at once
+     */
+    public void trustMesh(Supplier<List<CARoot>> roots) {
+        meshRoots = roots;
+    }
+
+    /** Returns the configured CAs of the server port as PEM. */
+    public List<String> internalCas() {
+        return loaded.configured().internal().cas().stream().map(PemText::of).toList();
+    }
+
+    private Loaded current() {
+        if (!meshRoots.get().equals(trustedRoots)) {
+            synchronized (this) {
+                List<CARoot> roots = meshRoots.get();
+                if (!roots.equals(trustedRoots)) {
+                    use(AutoTls.ofServer(roots));
+                    trustedRoots = roots;
+                }
+            }
+        }
+        return loaded;
+    }
+
+    private static Loaded rebuild(Configured configured, AutoTls auto) {
+        try {
+            return build(configured, auto);
+        } catch (TlsException e) {
+            throw new IllegalStateException("cannot use the certificates of the mesh CA: " + e.getMessage(), e);
+        }
     }
 
     /** Returns the current TLS configuration of the HTTPS port. */
     public ServerTls https() {
-        return loaded.https();
+        return current().https();
     }
 
     /** Returns the current TLS configuration of the gRPC TLS port. */
     public ServerTls grpc() {
-        return loaded.grpc();
+        return current().grpc();
     }
 
     /** Returns the current TLS configuration for checks. */
@@ -101,7 +164,7 @@ public final class AgentTls {
      * opens.
      */
     public TransportSecurity internal() {
-        return new LiveTransport(() -> loaded.internal());
+        return new LiveTransport(() -> current().internal());
     }
 
     /** Returns whether a server may advertise TLS with the {@code use_tls} tag. */
@@ -109,28 +172,56 @@ public final class AgentTls {
         return loaded.internal().hasCertificate();
     }
 
-    private static Loaded read(RuntimeConfig all) throws TlsException {
+    private static Configured read(RuntimeConfig all) throws TlsException {
         TlsConfig config = all.tls();
-        Material internal = material(config.internalRpc());
-        Material grpc = material(config.grpc());
-        Material https = material(config.https());
+        boolean enrolls = enrolls(all);
+        return new Configured(
+                all,
+                material(config.internalRpc(), enrolls),
+                material(config.grpc(), enrolls),
+                material(config.https(), enrolls));
+    }
+
+    /** Returns whether the agent gets its certificate from the servers. */
+    public static boolean enrolls(RuntimeConfig config) {
+        return config.settings().flag("auto_encrypt.tls", false)
+                || config.settings().flag("auto_config.enabled", false);
+    }
+
+    private static Loaded build(Configured configured, AutoTls auto) throws TlsException {
+        RuntimeConfig all = configured.config();
+        TlsConfig config = all.tls();
+        Material internal = configured.internal();
+        Material grpc = configured.grpc();
+        Material https = configured.https();
         // Skip the TLS setup if the port is disabled.
-        Material served = all.network().grpcTls().isEmpty() ? new Material(null, List.of()) : grpc;
+        Material served = all.network().grpcTls().isEmpty()
+                ? new Material(null, List.of())
+                : grpc.with(auto, config.grpc().useAutoCert());
+        Material forChecks = internal.with(auto, true);
         CheckTls checks = config.forChecks()
                 ? CheckTls.of(
-                        internal.identity(),
-                        internal.cas(),
+                        forChecks.identity(),
+                        forChecks.cas(),
                         config.internalRpc().minimumVersion().protocolsFromHere())
                 : CheckTls.PLAIN;
         InternalTls rpc = InternalTls.of(
-                config, all.node().datacenter(), domain(all.dns().domain()), internal.identity(), internal.cas());
+                config,
+                all.node().datacenter(),
+                domain(all.dns().domain()),
+                internal.identity(),
+                internal.cas(),
+                auto,
+                enrolls(all));
         List<CertificateExpiry> terms = Stream.of(
                         internal.terms(config.internalRpc()), grpc.terms(config.grpc()), https.terms(config.https()))
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
         return new Loaded(
-                https.serverTls(ServerTls.HTTP_1, config.https()),
+                configured,
+                auto,
+                https.with(auto, !all.network().https().isEmpty()).serverTls(ServerTls.HTTP_1, config.https()),
                 served.serverTls(ServerTls.HTTP_2, config.grpc()),
                 checks,
                 rpc,
@@ -141,7 +232,7 @@ public final class AgentTls {
         return configured.endsWith(".") ? configured.substring(0, configured.length() - 1) : configured;
     }
 
-    private static Material material(TlsConfig.Listener listener) throws TlsException {
+    private static Material material(TlsConfig.Listener listener, boolean enrolls) throws TlsException {
         Identity identity = null;
         if (listener.hasCertificate()) {
             try {
@@ -160,7 +251,7 @@ public final class AgentTls {
         if (listener.verifyIncoming() && cas.isEmpty()) {
             throw new TlsException("VerifyIncoming set but no CA certificates were provided");
         }
-        if (listener.verifyIncoming() && identity == null) {
+        if (listener.verifyIncoming() && identity == null && !enrolls) {
             throw new TlsException("VerifyIncoming requires either a Cert and Key pair in the configuration file, or"
                     + " auto_encrypt/auto_config be enabled");
         }

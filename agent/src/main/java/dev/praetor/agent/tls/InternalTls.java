@@ -10,7 +10,9 @@ import dev.praetor.base.tls.TlsFailure;
 import dev.praetor.base.tls.TrustAll;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.TransportSecurity;
+import dev.praetor.rpc.TransportSecurity.Start;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
@@ -29,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * <p>With {@code verify_server_hostname}, dialed servers and Raft peers must have a certificate for
  * {@code server.<datacenter>.<domain>}. Client certificates are therefore requested even without
  * {@code verify_incoming}, but are then required only for Raft. Consul checks them only with {@code verify_incoming}.
+ *
+ * <p>Certificates of the mesh CA authenticate client agents, and never servers ({@link MeshRestriction}).
  */
 public final class InternalTls implements TransportSecurity {
 
@@ -37,15 +41,21 @@ public final class InternalTls implements TransportSecurity {
     private final String datacenter;
     private final String domain;
     private final boolean offered;
+    private final boolean encryptsOutgoing;
+    private final boolean verifiesHostname;
+    private final boolean trustsMesh;
 
     /** Trusts only clients signed by the configured CAs; {@code null} without a certificate. */
     private final @Nullable TlsEngines strict;
+
+    /** Like {@link #strict}, but also trusts agents with a mesh certificate. */
+    private final @Nullable TlsEngines withAgents;
 
     /** Trusts any client; {@code null} without a certificate. */
     private final @Nullable TlsEngines lenient;
 
     /**
-     * For outgoing connections; {@code null} if they are plaintext, because creating it takes a tenth of the startup
+     * For outgoing connections; {@code null} if none uses TLS, because creating it takes a tenth of the startup
      * time.
      */
     private final @Nullable TlsEngines outgoing;
@@ -56,7 +66,13 @@ public final class InternalTls implements TransportSecurity {
     private final @Nullable CertificateExpiry term;
 
     private InternalTls(
-            TlsConfig config, String datacenter, String domain, @Nullable Identity identity, List<X509Certificate> cas)
+            TlsConfig config,
+            String datacenter,
+            String domain,
+            @Nullable Identity identity,
+            List<X509Certificate> cas,
+            AutoTls auto,
+            boolean enrolls)
             throws TlsException {
         this.config = config.internalRpc();
         this.serverName = config.serverName();
@@ -67,9 +83,22 @@ public final class InternalTls implements TransportSecurity {
         this.term = identity == null
                 ? null
                 : CertificateExpiry.ofChain(config.internalRpc().certificateFile(), identity.chain());
-        this.strict = identity == null ? null : engines(identity, clients);
+        this.encryptsOutgoing = this.config.verifyOutgoing() || enrolls;
+        this.verifiesHostname = this.config.verifyServerHostname() || auto.verifyServerHostname();
+        this.trustsMesh = !auto.meshCas().isEmpty();
+        this.strict = identity == null ? null : engines(identity, MeshRestriction.servers(clients));
+        this.withAgents = identity == null || !trustsMesh
+                ? strict
+                : engines(identity, MeshRestriction.agents(ClientTrust.of(AutoTls.union(cas, auto.meshCas()))));
         this.lenient = identity == null ? null : engines(identity, new TrustAll());
-        this.outgoing = this.config.verifyOutgoing() ? engines(identity, servers(cas)) : null;
+        // Without a CA file, an agent learns the servers' CAs from its first response.
+        boolean firstContact = enrolls && cas.isEmpty() && auto.identity() == null;
+        // A server forwards enrollment requests over TLS even without verify_outgoing.
+        this.outgoing = encryptsOutgoing || trustsMesh
+                ? engines(
+                        auto.identity() == null ? identity : auto.identity(),
+                        firstContact ? new TrustAll() : servers(AutoTls.union(cas, auto.serverCas())))
+                : null;
     }
 
     /**
@@ -82,14 +111,28 @@ public final class InternalTls implements TransportSecurity {
     public static InternalTls of(
             TlsConfig config, String datacenter, String domain, @Nullable Identity identity, List<X509Certificate> cas)
             throws TlsException {
-        return new InternalTls(config, datacenter, domain, identity, List.copyOf(cas));
+        return of(config, datacenter, domain, identity, cas, AutoTls.NONE, false);
+    }
+
+    /**
+     * Creates the RPC TLS configuration of an agent that takes part in {@code auto_encrypt} or {@code auto_config}.
+     *
+     * @param enrolls whether this is a client agent that gets its certificate from the servers
+     */
+    static InternalTls of(
+            TlsConfig config,
+            String datacenter,
+            String domain,
+            @Nullable Identity identity,
+            List<X509Certificate> cas,
+            AutoTls auto,
+            boolean enrolls)
+            throws TlsException {
+        return new InternalTls(config, datacenter, domain, identity, List.copyOf(cas), auto, enrolls);
     }
 
     private X509ExtendedTrustManager servers(List<X509Certificate> cas) throws TlsException {
-        if (config.verifyServerHostname()) {
-            return ServerTrust.of(cas);
-        }
-        return ServerTrust.ofAnyName(cas);
+        return MeshRestriction.servers(verifiesHostname ? ServerTrust.of(cas) : ServerTrust.ofAnyName(cas));
     }
 
     private TlsEngines engines(@Nullable Identity identity, X509ExtendedTrustManager trust) throws TlsException {
@@ -114,7 +157,7 @@ public final class InternalTls implements TransportSecurity {
 
     @Override
     public SSLEngine incoming(Start start) throws SSLException {
-        if (strict == null || lenient == null) {
+        if (strict == null || withAgents == null || lenient == null) {
             throw new SSLException("tls: no certificates configured");
         }
         return switch (start) {
@@ -122,7 +165,7 @@ public final class InternalTls implements TransportSecurity {
             case NATIVE -> demanding(strict);
             case ANNOUNCED -> {
                 if (required()) {
-                    yield demanding(strict);
+                    yield demanding(withAgents);
                 }
                 SSLEngine engine = lenient.server();
                 engine.setWantClientAuth(config.verifyServerHostname());
@@ -139,7 +182,7 @@ public final class InternalTls implements TransportSecurity {
 
     @Override
     public boolean outgoing(ServerAddress server) {
-        return config.verifyOutgoing();
+        return encryptsOutgoing;
     }
 
     @Override
@@ -148,7 +191,7 @@ public final class InternalTls implements TransportSecurity {
             throw new SSLException("tls: verify_outgoing is off");
         }
         int port = server.address().getPort();
-        if (config.verifyServerHostname()) {
+        if (verifiesHostname) {
             return outgoing.client(nameOfServers(server.datacenter()), port, true);
         }
         return outgoing.client(serverName.isEmpty() ? server.address().getHostString() : serverName, port, false);
@@ -169,6 +212,9 @@ public final class InternalTls implements TransportSecurity {
 
     @Override
     public @Nullable String serverRejection(@Nullable SSLSession session) {
+        if (session != null && presentedMeshCertificate(session)) {
+            return MeshRestriction.NOT_A_SERVER;
+        }
         if (!config.verifyServerHostname()) {
             return null;
         }
@@ -178,6 +224,22 @@ public final class InternalTls implements TransportSecurity {
                 ? null
                 : "AuthorizeServerConn failed certificate validation for certificate with a SAN.DNSName of " + name
                         + ": " + reason;
+    }
+
+    private boolean presentedMeshCertificate(SSLSession session) {
+        try {
+            Certificate[] shown = session.getPeerCertificates();
+            X509Certificate[] chain = Arrays.copyOf(shown, shown.length, X509Certificate[].class);
+            if (trustsMesh && required()) {
+                // The handshake accepted the mesh's roots too, whatever names the certificate has.
+                clients.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
+            }
+            return MeshRestriction.meshId(chain[0]) != null;
+        } catch (SSLPeerUnverifiedException noCertificate) {
+            return false;
+        } catch (CertificateException notFromConfiguredCa) {
+            return true;
+        }
     }
 
     private @Nullable String reason(@Nullable SSLSession session, String name) {

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** config.md: defaults (sections 2 to 6), sources (section 1) and validation (section 10). */
 class ConfigLoaderTest {
@@ -273,20 +272,6 @@ class ConfigLoaderTest {
             })
     void collectsErrorsInIndividualValues(String fragment, String message) {
         assertRejected(fragment, "1 error occurred:\n\t* " + message + "\n\n");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "{\"auto_encrypt\":{\"allow_tls\":true}}|auto_encrypt.allow_tls",
-            })
-    void rejectsUnsupportedSecuritySettings(String row) {
-        String fragment = row.substring(0, row.lastIndexOf('|'));
-        String key = row.substring(row.lastIndexOf('|') + 1);
-        assertThatThrownBy(() -> dev(fragment))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining(key)
-                .hasMessageEndingWith("not supported yet");
     }
 
     @Test

@@ -154,7 +154,7 @@ class RpcRateLimiterTest {
             String name = method.name();
             boolean exempt = name.matches("(Status|Operator|FederationState)\\..*|Praetor.SupportedFeatures");
             boolean writes = name.matches(
-                    ".*(Apply|ApplyBatch|VIPs|Sign|SignIntermediate|Set|Delete|Clone|BootstrapTokens|Login|Logout|egister|Remove|RemovalDone|Update|Fire|Renew)");
+                    ".*(Apply|ApplyBatch|VIPs|Sign|SignIntermediate|Set|Delete|Clone|BootstrapTokens|Login|Logout|egister|Remove|RemovalDone|Update|Fire|Renew|InitialConfiguration)");
             clock.advance(Duration.ofMinutes(1));
             assertThat(allowed(name)).as(name).isEqualTo(exempt ? 1000 : writes ? 10 : 20);
         }

@@ -74,7 +74,7 @@ public final class CaCertificates {
         return all;
     }
 
-    private static List<X509Certificate> certificates(byte[] content) {
+    public static List<X509Certificate> certificates(byte[] content) {
         List<X509Certificate> found = new ArrayList<>();
         for (PemBlock block : PemBlock.all(content)) {
             if (block.isCertificate()) {

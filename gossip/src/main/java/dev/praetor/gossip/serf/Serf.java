@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +45,7 @@ final class Serf {
     private final CoordinateCache coordinates;
     private final SerfDelegate delegate;
     private final Map<String, String> known;
-    private final boolean encrypted;
+    private final @Nullable Keyring keyring;
     private volatile Map<String, String> queueStats = Map.of();
 
     /**
@@ -99,7 +100,7 @@ final class Serf {
         Path keys = settings.keyringFile();
         KeyringFile keyringFile = keys == null ? null : new KeyringFile(keys);
         new KeyringResponders(core, queries, keyring, keyringFile, runtime.disk()).register();
-        encrypted = keyring != null;
+        this.keyring = keyring;
         delegate = new SerfDelegate(
                 core,
                 intents,
@@ -238,7 +239,14 @@ final class Serf {
 
     /** Returns whether gossip is encrypted. Thread-safe. */
     boolean isEncrypted() {
-        return encrypted;
+        return keyring != null;
+    }
+
+    /** Returns the primary key in Base64, or an empty string. Thread-safe. */
+    String primaryKey() {
+        return keyring == null
+                ? ""
+                : Base64.getEncoder().encodeToString(keyring.primary().array());
     }
 
     /** Returns statistics under serf's names. Queue depths are up to half a second old. Thread-safe. */
@@ -252,7 +260,7 @@ final class Serf {
         stats.put("member_time", Long.toUnsignedString(core.clock.time()));
         stats.put("event_time", Long.toUnsignedString(events.time()));
         stats.put("query_time", Long.toUnsignedString(queries.time()));
-        stats.put("encrypted", Boolean.toString(encrypted));
+        stats.put("encrypted", Boolean.toString(isEncrypted()));
         stats.put("coordinate_resets", Integer.toString(coordinates.resets()));
         return stats;
     }

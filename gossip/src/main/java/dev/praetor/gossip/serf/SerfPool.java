@@ -166,6 +166,11 @@ public final class SerfPool implements Pool {
     }
 
     @Override
+    public String primaryKey() {
+        return serf.primaryKey();
+    }
+
+    @Override
     public Map<String, String> stats() {
         return serf.stats();
     }

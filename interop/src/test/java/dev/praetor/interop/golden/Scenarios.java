@@ -86,6 +86,7 @@ record Scenarios(Path scratch, Map<String, String> environment) {
             "merge-central-config",
             "config-enterprise-refused",
             "config-entries",
+            "connect-ca",
             "config-entry-errors",
             "config-entry-errors-l7",
             "config-gateways",

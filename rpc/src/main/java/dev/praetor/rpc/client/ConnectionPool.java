@@ -3,6 +3,7 @@ package dev.praetor.rpc.client;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.CallFailedException;
+import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.call.MemoryBudget;
@@ -39,6 +40,9 @@ public final class ConnectionPool implements CallClient {
 
     @Override
     public Reply<byte[]> call(ServerAddress server, String method, byte[] body, Duration timeout) {
+        if (CallOrigin.isInsecureMethod(method)) {
+            return InsecureCall.start(dialer, server, method, body, timeout);
+        }
         PendingCall call = new PendingCall(server, method, body, timeout, System.nanoTime());
         EventLoop here = loops.current();
         if (here != null) {

@@ -87,6 +87,14 @@ public final class MeshCa implements LeaderTask {
         return signing().leaf(csrPem, csr -> csr.requireAgent(node));
     }
 
+    /** Signs a client agent's certificate on the leader, if the permissions cover its node. */
+    public Reply<IssuedCert> signForAgentWith(String csrPem, Permissions permissions) {
+        return signing().leaf(csrPem, csr -> {
+            csr.requireAgent(null);
+            csr.authorize(permissions, tools.settings().datacenter());
+        });
+    }
+
     /** Signs a secondary datacenter's intermediate certificate on the primary's leader. */
     public Reply<String> signIntermediate(String csrPem) {
         return signing().intermediate(csrPem);

@@ -32,7 +32,7 @@ public final class RpcCalls implements CallHandler {
 
     @Override
     public Reply<byte[]> call(String method, byte[] body, CallOrigin origin) {
-        if (origin.insecure()) {
+        if (origin.insecure() != CallOrigin.isInsecureMethod(method)) {
             return Reply.failed(new RefusedCallException("rpc: can't find service " + method));
         }
         Method<?, ?> found;

@@ -18,9 +18,15 @@ public record ConnectSettings(
         Map<String, Object> config,
         String domain,
         boolean eager,
-        String defaultIntentionPolicy) {
+        String defaultIntentionPolicy,
+        Enrollment enrollment) {
 
-    public static final ConnectSettings DEFAULT = new ConnectSettings(true, "", Map.of(), "consul", false, "");
+    public static final ConnectSettings DEFAULT =
+            new ConnectSettings(true, "", Map.of(), "consul", false, "", Enrollment.NONE);
+
+    public ConnectSettings withEnrollment(Enrollment other) {
+        return new ConnectSettings(enabled, provider, config, domain, eager, defaultIntentionPolicy, other);
+    }
 
     /** Returns whether proxies allow a connection that matches no intention. */
     public boolean allowsByDefault(AclSettings acl) {

@@ -295,8 +295,10 @@ class PermissionsTableTest {
         for (Map.Entry<String, String> variable : variables.entrySet()) {
             json = json.replace("${" + variable.getKey() + "}", variable.getValue());
         }
-        String separator = json.equals("{}") ? "" : ", ";
-        json = "{\"Token\": \"" + secret + "\"" + separator + json.substring(1);
+        if (json.startsWith("{")) {
+            String separator = json.equals("{}") ? "" : ", ";
+            json = "{\"Token\": \"" + secret + "\"" + separator + json.substring(1);
+        }
         return JsonReader.decode(
                 json.getBytes(StandardCharsets.UTF_8),
                 method.requestCodec(),

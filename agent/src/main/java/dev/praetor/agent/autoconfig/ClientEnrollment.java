@@ -1,0 +1,302 @@
+package dev.praetor.agent.autoconfig;
+
+import dev.praetor.agent.acl.AgentTokens;
+import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.connect.MeshCertificates;
+import dev.praetor.agent.start.StartException;
+import dev.praetor.agent.tls.AgentTls;
+import dev.praetor.agent.tls.AutoTls;
+import dev.praetor.base.Bytes;
+import dev.praetor.base.go.GoHostPort;
+import dev.praetor.base.go.GoParseException;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.tls.TlsException;
+import dev.praetor.mesh.leaf.LeafKey;
+import dev.praetor.mesh.leaf.LeafManager;
+import dev.praetor.mesh.leaf.Watch;
+import dev.praetor.model.connect.CASignRequest;
+import dev.praetor.model.connect.IndexedCARoots;
+import dev.praetor.model.connect.IssuedCert;
+import dev.praetor.model.connect.IssuedCertBuilder;
+import dev.praetor.model.connect.LeafRequest;
+import dev.praetor.model.connect.SignedResponse;
+import dev.praetor.model.connect.SignedResponseCodec;
+import dev.praetor.model.connect.SpiffeId;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.protocol.EnrollmentMethods;
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Obtains a client agent's certificate with {@code auto_encrypt} or {@code auto_config}, and keeps it current
+ * (semantics.md 14.3). Renewals use ordinary RPCs. If the certificate expires anyway, the agent enrolls again.
+ * Thread-safe.
+ */
+public final class ClientEnrollment implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger("agent.auto_config");
+
+    private final RuntimeConfig config;
+    private final AgentTls tls;
+    private final Clock clock;
+    private final boolean autoConfig;
+    private final LeafKey key;
+    private final EnrollmentClient client;
+    private final AutoConfigFile file;
+
+    /** Applies changes in order, off the event loops. */
+    private final ExecutorService worker =
+            Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
+
+    private final AtomicBoolean enrolling = new AtomicBoolean();
+    private final List<Watch> watches = new CopyOnWriteArrayList<>();
+    private volatile SignedResponse current = SignedResponseCodec.ZERO;
+    private volatile byte[] configFile = "{}".getBytes(StandardCharsets.UTF_8);
+
+    /** The {@code auto_config} response. Owned by the caller of {@link #enroll}, then by the worker. */
+    private Message response = new Message();
+
+    /**
+     * @param tls receives the certificates
+     * @throws StartException if no server address is configured
+     */
+    public ClientEnrollment(RuntimeConfig config, AgentTls tls, Clock clock) throws StartException {
+        this.config = config;
+        this.tls = tls;
+        this.clock = clock;
+        this.autoConfig = config.settings().flag("auto_config.enabled", false);
+        this.key = key(config, autoConfig);
+        this.client = new EnrollmentClient(config, tls.internal(), servers(config, autoConfig));
+        this.file = new AutoConfigFile(autoConfig ? config.node().dataDirectory() : null);
+    }
+
+    private static LeafKey key(RuntimeConfig config, boolean autoConfig) {
+        Settings settings = config.settings();
+        List<String> names = new ArrayList<>(List.of("localhost"));
+        names.addAll(settings.strings(autoConfig ? "auto_config.dns_sans" : "auto_encrypt.dns_san"));
+        // Invalid addresses were reported when the configuration was loaded.
+        List<InetAddress> addresses = Stream.concat(
+                        Stream.of("127.0.0.1", "::1"),
+                        settings.strings(autoConfig ? "auto_config.ip_sans" : "auto_encrypt.ip_san").stream())
+                .filter(address -> NetUtil.isValidIpV4Address(address) || NetUtil.isValidIpV6Address(address))
+                .map(InetAddress::ofLiteral)
+                .toList();
+        return new LeafKey(
+                LeafKey.Kind.AGENT, config.node().datacenter(), config.node().name(), names, addresses);
+    }
+
+    /** The ports in {@code retry_join} are gossip ports, so {@code auto_encrypt} uses {@code ports.server}. */
+    private static List<GoHostPort> servers(RuntimeConfig config, boolean autoConfig) throws StartException {
+        String port = Integer.toString(config.network().ports().server());
+        List<GoHostPort> servers = new ArrayList<>();
+        for (String address : autoConfig
+                ? config.settings().strings("auto_config.server_addresses")
+                : config.gossip().lan().join()) {
+            if (address.contains("provider=")) {
+                continue;
+            }
+            try {
+                GoHostPort given = GoHostPort.split(address);
+                servers.add(autoConfig ? given : new GoHostPort(given.host(), port));
+            } catch (GoParseException noPort) {
+                servers.add(new GoHostPort(address, port));
+            }
+        }
+        if (servers.isEmpty()) {
+            throw new StartException((autoConfig ? "auto_config.server_addresses" : "auto_encrypt.tls: retry_join")
+                    + " must contain a server's address or host name; cloud auto-join is not supported");
+        }
+        return servers;
+    }
+
+    /** Loads or requests the first certificate. Blocks until a server issues one. */
+    public void enroll() throws InterruptedException, TlsException {
+        Message stored = file.read();
+        if (stored != null && !isExpired(AutoConfigResponses.certificates(stored))) {
+            log.info("Using the persisted auto-config settings");
+            response = stored;
+            use(AutoConfigResponses.certificates(stored));
+        } else {
+            AgentTokens tokens = new AgentTokens(config.node().dataDirectory());
+            tokens.load(config.acl());
+            request(tokens::ofAgent);
+        }
+        if (autoConfig) {
+            configFile = AutoConfigResponses.configFile(response);
+        }
+    }
+
+    /** Returns the settings from the servers as a JSON configuration file, which local files override. */
+    public byte[] configFile() {
+        return configFile.clone();
+    }
+
+    private void request(Supplier<String> token) throws InterruptedException, TlsException {
+        if (current.issuedCert().certPem().isEmpty() && tls.internalCas().isEmpty()) {
+            log.warn("No ca_file or ca_path is set, so the server that issues the first certificate is not verified");
+        }
+        LeafRequest leaf = LeafRequest.generate(key.id(SpiffeId.Agent.UNKNOWN_HOST), key.dnsNames(), key.addresses());
+        SignedResponse signed;
+        if (autoConfig) {
+            response =
+                    Schema.RESPONSE.decode(client.call(EnrollmentMethods.AUTO_CONFIG, () -> autoConfigRequest(leaf)));
+            response.message("Certificate").set("PrivateKeyPEM", leaf.privateKeyPem());
+            signed = AutoConfigResponses.certificates(response);
+        } else {
+            signed = client.call(
+                    EnrollmentMethods.AUTO_ENCRYPT,
+                    () -> new CASignRequest(key.datacenter(), leaf.csrPem(), new WriteRequest(token.get())));
+        }
+        use(with(
+                signed,
+                IssuedCertBuilder.from(signed.issuedCert())
+                        .privateKeyPem(leaf.privateKeyPem())
+                        .build(),
+                signed.connectCaRoots()));
+        file.write(response);
+        log.info("automatically upgraded to TLS");
+    }
+
+    private Bytes autoConfigRequest(LeafRequest leaf) throws IOException {
+        return Schema.REQUEST.encode(new Message()
+                .set("Datacenter", key.datacenter())
+                .set("Node", key.name())
+                .set("JWT", introToken().strip())
+                .set("CSR", leaf.csrPem()));
+    }
+
+    private String introToken() throws IOException {
+        String token = System.getenv().getOrDefault("CONSUL_INTRO_TOKEN", "");
+        if (token.isEmpty()) {
+            token = config.settings().text("auto_config.intro_token", "");
+        }
+        if (!token.isEmpty()) {
+            return token;
+        }
+        String path = config.settings().text("auto_config.intro_token_file", "");
+        try {
+            return Files.readString(Path.of(path));
+        } catch (IOException e) {
+            throw new IOException("cannot read auto_config.intro_token_file " + GoQuote.quote(path), e);
+        }
+    }
+
+    /**
+     * Follows renewals and root rotations until closed.
+     *
+     * @param token supplies the agent token
+     */
+    public void keepCurrent(MeshCertificates certificates, Supplier<String> token) {
+        LeafManager leaves = certificates.leaves();
+        leaves.adopt(key, current.issuedCert(), current.connectCaRoots());
+        Runnable recover = () -> enrollAgainIfExpired(leaves, token);
+        watches.add(certificates.roots().watch(listener(this::rootsChanged, recover)));
+        watches.add(leaves.watch(key, token, listener(this::certificateChanged, recover)));
+    }
+
+    private interface Update<T> {
+        void apply(T value) throws TlsException;
+    }
+
+    private <T> Watch.Listener<T> listener(Update<T> update, Runnable onFailure) {
+        return new Watch.Listener<>() {
+            @Override
+            public void changed(T value) {
+                submit(() -> {
+                    try {
+                        update.apply(value);
+                    } catch (TlsException e) {
+                        log.atError()
+                                .addKeyValue("error", e.getMessage())
+                                .log("Failed to update the agent certificate");
+                    }
+                });
+            }
+
+            @Override
+            public void failed(Throwable cause) {
+                onFailure.run();
+            }
+        };
+    }
+
+    private void rootsChanged(IndexedCARoots roots) throws TlsException {
+        if (roots.active() != null) {
+            use(with(current, current.issuedCert(), roots));
+            file.write(AutoConfigResponses.setRoots(response, roots));
+        }
+    }
+
+    private void certificateChanged(IssuedCert issued) throws TlsException {
+        if (!issued.certPem().equals(current.issuedCert().certPem())) {
+            use(with(current, issued, current.connectCaRoots()));
+            file.write(AutoConfigResponses.setCertificate(response, issued));
+            log.atInfo().addKeyValue("expires", issued.validBefore()).log("Renewed the agent certificate");
+        }
+    }
+
+    private void enrollAgainIfExpired(LeafManager leaves, Supplier<String> token) {
+        if (!isExpired(current) || !enrolling.compareAndSet(false, true)) {
+            return;
+        }
+        submit(() -> {
+            try {
+                log.warn("The agent certificate has expired; requesting a new one without it");
+                request(token);
+                leaves.adopt(key, current.issuedCert(), current.connectCaRoots());
+            } catch (TlsException e) {
+                log.atError().addKeyValue("error", e.getMessage()).log("Failed to replace the agent certificate");
+            } catch (InterruptedException closing) {
+                Thread.currentThread().interrupt();
+            } finally {
+                enrolling.set(false);
+            }
+        });
+    }
+
+    private synchronized void submit(Runnable task) {
+        if (!worker.isShutdown()) {
+            worker.execute(() -> Tasks.run("auto_config", task));
+        }
+    }
+
+    private void use(SignedResponse signed) throws TlsException {
+        tls.use(AutoTls.of(signed));
+        current = signed;
+    }
+
+    private boolean isExpired(SignedResponse signed) {
+        return !Instant.ofEpochMilli(clock.wallMillis())
+                .isBefore(signed.issuedCert().validBefore());
+    }
+
+    private static SignedResponse with(SignedResponse signed, IssuedCert certificate, IndexedCARoots roots) {
+        return new SignedResponse(certificate, roots, signed.manualCaRoots(), "", signed.verifyServerHostname());
+    }
+
+    @Override
+    public void close() {
+        watches.forEach(Watch::close);
+        synchronized (this) {
+            worker.shutdownNow();
+        }
+    }
+}

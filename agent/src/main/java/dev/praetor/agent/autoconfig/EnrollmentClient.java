@@ -1,0 +1,117 @@
+package dev.praetor.agent.autoconfig;
+
+import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.base.go.GoAddress;
+import dev.praetor.base.go.GoHostPort;
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.model.wire.MsgpackReader;
+import dev.praetor.model.wire.MsgpackWriter;
+import dev.praetor.protocol.Method;
+import dev.praetor.rpc.Loops;
+import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.TransportSecurity;
+import dev.praetor.rpc.client.ConnectionPool;
+import dev.praetor.rpc.client.Dialer;
+import dev.praetor.rpc.client.PoolSettings;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Calls an enrollment method on each configured server until one succeeds. Blocks. */
+final class EnrollmentClient {
+
+    private static final Logger log = LoggerFactory.getLogger("agent.auto_config");
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final long FIRST_RETRY_MILLIS = 500;
+    private static final long MAX_RETRY_MILLIS = 60_000;
+
+    /** Builds the request for each round, so that a replaced token takes effect. */
+    @FunctionalInterface
+    interface RequestFactory<Q> {
+        Q create() throws IOException;
+    }
+
+    private final RuntimeConfig config;
+    private final TransportSecurity security;
+    private final List<GoHostPort> servers;
+
+    EnrollmentClient(RuntimeConfig config, TransportSecurity security, List<GoHostPort> servers) {
+        this.config = config;
+        this.security = security;
+        this.servers = servers;
+    }
+
+    /** Retries with backoff until there is a response or the thread is interrupted. */
+    <Q, R> R call(Method<Q, R> method, RequestFactory<Q> requests) throws InterruptedException {
+        Loops loops = Loops.create(1);
+        Dialer dialer =
+                new Dialer(loops, security, GoAddress.of(config.network().bind()));
+        try (ConnectionPool pool = new ConnectionPool(dialer, PoolSettings.CLIENT)) {
+            for (long delay = FIRST_RETRY_MILLIS; ; delay = Math.min(2 * delay, MAX_RETRY_MILLIS)) {
+                R response = callEach(pool, method, requests);
+                if (response != null) {
+                    return response;
+                }
+                Thread.sleep(delay + ThreadLocalRandom.current().nextLong(delay / 2));
+            }
+        } finally {
+            loops.close();
+        }
+    }
+
+    private <Q, R> @Nullable R callEach(ConnectionPool pool, Method<Q, R> method, RequestFactory<Q> requests)
+            throws InterruptedException {
+        byte[] request;
+        try {
+            request = MsgpackWriter.encode(requests.create(), method.requestCodec());
+        } catch (IOException e) {
+            log.atError().addKeyValue("error", e.getMessage()).log("Failed to build the " + method.name() + " request");
+            return null;
+        }
+        for (InetSocketAddress address : resolve()) {
+            ServerAddress server = new ServerAddress(config.node().datacenter(), "", address, true);
+            BlockingQueue<Outcome<R>> result = new ArrayBlockingQueue<>(1);
+            pool.call(server, method.name(), request, TIMEOUT)
+                    .map(body -> MsgpackReader.decode(body, method.replyCodec()))
+                    .whenDone(result::add);
+            switch (result.take()) {
+                case Outcome.Success<R>(R response) -> {
+                    return response;
+                }
+                case Outcome.Failure<R>(Throwable cause) ->
+                    log.atError()
+                            .addKeyValue("addr", server.hostAndPort())
+                            .addKeyValue("error", cause.getMessage())
+                            .log(method.name() + " RPC failed");
+            }
+        }
+        return null;
+    }
+
+    private List<InetSocketAddress> resolve() {
+        List<InetSocketAddress> addresses = new ArrayList<>();
+        for (GoHostPort server : servers) {
+            try {
+                for (InetAddress address : InetAddress.getAllByName(server.host())) {
+                    addresses.add(new InetSocketAddress(address, Integer.parseInt(server.port())));
+                }
+            } catch (UnknownHostException | IllegalArgumentException e) {
+                log.atWarn()
+                        .addKeyValue("addr", GoHostPort.join(server.host(), server.port()))
+                        .addKeyValue("error", e.getMessage())
+                        .log("Failed to resolve a server address");
+            }
+        }
+        return addresses;
+    }
+}
