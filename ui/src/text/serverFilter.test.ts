@@ -18,7 +18,7 @@ describe('server-side filters', () => {
         expect(splitFilter(filter, 'Service.Meta')).toEqual({ serverExpression, rest });
     });
 
-    it('escape quotes inside values', () => {
+    it('escapes quotes inside values', () => {
         expect(quote('a"b\\c\n')).toBe('"a\\x22b\\\\c\\n"');
     });
 });

@@ -28,8 +28,8 @@ final class ConfiguredWatchesFactory {
             for (Map<String, Object> each : config.settings().objects("watches")) {
                 configured.add(ConfiguredWatch.parse(each, log::warn));
             }
-        } catch (WatchException wrong) {
-            throw new StartException(String.valueOf(wrong.getMessage()));
+        } catch (WatchException e) {
+            throw new StartException(String.valueOf(e.getMessage()));
         }
         return configured;
     }

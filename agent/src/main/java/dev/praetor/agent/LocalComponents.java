@@ -161,9 +161,9 @@ public final class LocalComponents implements AutoCloseable {
             ignore(registrar.reconfigure(
                     services.stream().map(ConfiguredDefinitions::service).toList(),
                     definitions.stream().map(ConfiguredDefinitions::check).toList()));
-        } catch (ConfiguredDefinitionException refused) {
+        } catch (ConfiguredDefinitionException rejected) {
             checks.scripts(before);
-            throw refused;
+            throw rejected;
         }
         checks.applyPermission(before, state.snapshot().checks().values());
     }

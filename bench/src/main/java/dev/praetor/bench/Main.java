@@ -26,8 +26,8 @@ public final class Main {
         Options options;
         try {
             options = Options.parse(List.of(arguments));
-        } catch (IllegalArgumentException wrong) {
-            System.err.println(wrong.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.err.println(Options.USAGE);
             System.exit(2);
             return;

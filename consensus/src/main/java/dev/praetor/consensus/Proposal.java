@@ -46,8 +46,8 @@ public final class Proposal {
     public void response(Submission submission) {
         try {
             reply.succeed(submission);
-        } catch (RuntimeException | Error broken) {
-            Tasks.failed("raft_result", broken);
+        } catch (RuntimeException | Error e) {
+            Tasks.failed("raft_result", e);
         }
     }
 }

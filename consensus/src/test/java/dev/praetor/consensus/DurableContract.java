@@ -182,7 +182,7 @@ abstract class DurableContract extends ConsensusContract {
         }
     }
 
-    /** config.md section 9: {@code raft_snapshot_interval} and {@code raft_snapshot_threshold} may change while the server runs. */
+    /** {@code raft_snapshot_interval} and {@code raft_snapshot_threshold} are reloadable (config.md section 9). */
     @Test
     void appliesUpdatedSnapshotSettings() {
         TestNode node = open("a").start("a");

@@ -16,8 +16,8 @@ public record ServerPermissions(TokenResolver server) implements LocalPermission
         }
         try {
             return Reply.of(server.of(token));
-        } catch (RpcException refused) {
-            return Reply.failed(refused);
+        } catch (RpcException rejected) {
+            return Reply.failed(rejected);
         }
     }
 }

@@ -86,8 +86,8 @@ record PoolOptions(
         try {
             return KeyringSetup.of(
                     gossip.encrypt(), file, network.toUpperCase(Locale.ROOT), LoggerFactory.getLogger("agent"));
-        } catch (KeyringException faulty) {
-            throw new IOException("Failed to configure keyring: " + faulty.getMessage(), faulty);
+        } catch (KeyringException e) {
+            throw new IOException("Failed to configure keyring: " + e.getMessage(), e);
         }
     }
 

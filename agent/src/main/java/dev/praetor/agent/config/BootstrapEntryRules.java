@@ -28,8 +28,8 @@ final class BootstrapEntryRules {
             ConfigEntry entry;
             try {
                 entry = EntryRules.checked(EntryDocument.read(given.get(place), List.of()));
-            } catch (JsonException | EntryException wrong) {
-                throw new ConfigException(KEY + "[" + place + "]: " + wrong.getMessage());
+            } catch (JsonException | EntryException e) {
+                throw new ConfigException(KEY + "[" + place + "]: " + e.getMessage());
             }
             Integer first =
                     places.putIfAbsent(List.of(entry.kind(), entry.name().toLowerCase(Locale.ROOT)), place);

@@ -268,8 +268,8 @@ public final class CommonParameters {
     public static <T> Filter<T> filter(Request request, Selectors<T> selectors) {
         try {
             return Filter.compile(request.parameters().text("filter"), selectors);
-        } catch (FilterException refused) {
-            throw new HttpError(500, FilterException.PREFIX + refused.getMessage());
+        } catch (FilterException rejected) {
+            throw new HttpError(500, FilterException.PREFIX + rejected.getMessage());
         }
     }
 }

@@ -19,7 +19,7 @@ final class ReadStallDetector {
     private long received;
 
     /**
-     * Creates a watch.
+     * Creates an idle detector.
      *
      * @param unfinished whether the connection is waiting for the rest of a large request
      * @param abandon called when no byte has arrived for {@link #TIMEOUT_SECONDS}

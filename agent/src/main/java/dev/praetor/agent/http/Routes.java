@@ -124,13 +124,13 @@ public final class Routes {
         return null;
     }
 
-    private Route action(Route thing, String path) {
+    private Route action(Route objectRoute, String path) {
         for (Route action : actions) {
-            if (action.pattern().equals(thing.pattern()) && action.isEndOf(path)) {
+            if (action.pattern().equals(objectRoute.pattern()) && action.isEndOf(path)) {
                 return action;
             }
         }
-        return thing;
+        return objectRoute;
     }
 
     /** Returns one route per registered pattern. */

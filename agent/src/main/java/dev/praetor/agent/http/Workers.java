@@ -17,14 +17,14 @@ import java.util.concurrent.TimeUnit;
 final class Workers implements AutoCloseable {
     private static final String OVERLOADED = "RPC rate limit exceeded";
     private static final int THREADS = 2;
-    private static final int WAITING = 1024;
+    private static final int QUEUE_CAPACITY = 1024;
 
     private final ExecutorService threads = new ThreadPoolExecutor(
             THREADS,
             THREADS,
             0,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(WAITING),
+            new ArrayBlockingQueue<>(QUEUE_CAPACITY),
             Thread.ofPlatform().daemon().name("http-worker-", 0).factory());
 
     /** Whether the current thread is an event loop of this or any other server. */

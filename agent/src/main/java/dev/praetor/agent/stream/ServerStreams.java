@@ -96,8 +96,8 @@ final class ServerStreams implements AutoCloseable {
             if (present != null) {
                 attempt.begin(present);
             }
-        } catch (RpcException nobody) {
-            attempt.ended(new Status(Code.FAILED_PRECONDITION, String.valueOf(nobody.getMessage())));
+        } catch (RpcException e) {
+            attempt.ended(new Status(Code.FAILED_PRECONDITION, String.valueOf(e.getMessage())));
         }
         return attempt;
     }

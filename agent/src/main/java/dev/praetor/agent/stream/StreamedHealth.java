@@ -196,8 +196,8 @@ public final class StreamedHealth implements Router, AutoCloseable {
         Matching matching;
         try {
             matching = Matching.of(requested);
-        } catch (RpcException refused) {
-            return Reply.failed(refused);
+        } catch (RpcException rejected) {
+            return Reply.failed(rejected);
         }
         Duration wait = options.minQueryIndex() == 0 ? FIRST : waitOf(options);
         long end = System.nanoTime() + wait.toNanos();

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes sync steps to the catalog, and keeps the catalog truthful when ACLs deny a write. Thread-safe; this object's lock guards its state.
+ * Writes sync steps to the catalog, and keeps the catalog accurate when ACLs deny a write. Thread-safe; this object's lock guards its state.
  *
  * <ul>
  *   <li>The token that registered a check may be deleted or narrowed later. A status change of such a check is then written with the agent token. If
@@ -29,7 +29,7 @@ final class CatalogWriter {
     private final CatalogCalls catalog;
     private final SyncJournal journal;
 
-    /** What the catalog really holds. The view that {@link AntiEntropy} plans with also counts denied writes, so that they are not repeated. */
+    /** The actual catalog contents. The view that {@link AntiEntropy} plans with also counts denied writes, so that they are not repeated. */
     private RemoteView stored = new RemoteView(false, null, null);
 
     /** The tokens that were denied since the catalog was last read, by check ID. */
@@ -114,7 +114,7 @@ final class CatalogWriter {
                 .otherwise(cause -> AclDenial.of(cause) == null ? Reply.failed(cause) : withdraw(update.check()));
     }
 
-    /** The catalog's own definition with the local result; {@code null} unless the catalog has this check with another status. */
+    /** Returns the catalog's check definition with the local result, or {@code null} unless the catalog has this check with a different status. */
     private synchronized @Nullable LocalCheck statusUpdate(LocalCheck local) {
         HealthCheck now = local.check();
         HealthCheck known = stored.check(local.id());

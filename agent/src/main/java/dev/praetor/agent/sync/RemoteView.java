@@ -95,9 +95,9 @@ final class RemoteView {
     /** Removes a service with its checks, as the catalog does. */
     private void removeService(String id) {
         services.remove(id);
-        Set<String> itsChecks = checkIdsByService.remove(id);
-        if (itsChecks != null) {
-            checks.keySet().removeAll(itsChecks);
+        Set<String> serviceChecks = checkIdsByService.remove(id);
+        if (serviceChecks != null) {
+            checks.keySet().removeAll(serviceChecks);
         }
     }
 

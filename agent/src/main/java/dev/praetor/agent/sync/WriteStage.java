@@ -14,10 +14,10 @@ final class WriteStage {
 
     private static final int MAX_CONCURRENT_WRITES = 16;
 
-    private final Queue<SyncStep> rest;
+    private final Queue<SyncStep> pending;
     private final Writer writer;
     private final End end;
-    private int underWay;
+    private int inFlight;
     private boolean running;
     private boolean runAgain;
     private boolean failed;
@@ -29,7 +29,7 @@ final class WriteStage {
         void ended(boolean failed);
     }
 
-    /** Makes one write. */
+    /** Performs one write. */
     interface Writer {
 
         /** Starts the write and reports once whether it is settled. Unsettled writes are retried later. */
@@ -37,7 +37,7 @@ final class WriteStage {
     }
 
     WriteStage(List<SyncStep> steps, Writer writer, End end) {
-        this.rest = new ArrayDeque<>(steps);
+        this.pending = new ArrayDeque<>(steps);
         this.writer = writer;
         this.end = end;
     }
@@ -66,16 +66,16 @@ final class WriteStage {
     }
 
     private synchronized @Nullable SyncStep next() {
-        if (underWay >= MAX_CONCURRENT_WRITES || rest.isEmpty()) {
+        if (inFlight >= MAX_CONCURRENT_WRITES || pending.isEmpty()) {
             return null;
         }
-        underWay++;
-        return rest.remove();
+        inFlight++;
+        return pending.remove();
     }
 
     private void written(boolean settled) {
         synchronized (this) {
-            underWay--;
+            inFlight--;
             failed |= !settled;
         }
         run();
@@ -83,7 +83,7 @@ final class WriteStage {
 
     private void endWhenDone() {
         synchronized (this) {
-            if (ended || running || underWay > 0 || !rest.isEmpty()) {
+            if (ended || running || inFlight > 0 || !pending.isEmpty()) {
                 return;
             }
             ended = true;

@@ -48,9 +48,9 @@ public record ConfiguredWatch(
         WatchPlan plan;
         try {
             plan = WatchPlan.parse(parameters, HANDLERS);
-        } catch (WatchException wrong) {
+        } catch (WatchException e) {
             throw new WatchException(
-                    "Failed to parse watch (" + GoSyntax.print(parameters.remaining()) + "): " + wrong.getMessage());
+                    "Failed to parse watch (" + GoSyntax.print(parameters.remaining()) + "): " + e.getMessage());
         }
         WatchFormat form = plan.request().form();
         if (form == WatchFormat.CONNECT_ROOTS || form == WatchFormat.CONNECT_LEAF) {

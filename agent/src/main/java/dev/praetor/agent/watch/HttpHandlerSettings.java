@@ -48,8 +48,8 @@ public record HttpHandlerSettings(
         if (!timeoutText.isEmpty()) {
             try {
                 timeout = GoDuration.parse(timeoutText);
-            } catch (GoParseException wrong) {
-                throw new WatchException("Failed to parse timeout: " + wrong.getMessage());
+            } catch (GoParseException e) {
+                throw new WatchException("Failed to parse timeout: " + e.getMessage());
             }
         }
         return new HttpHandlerSettings(

@@ -65,7 +65,7 @@ sealed interface Shape {
     record Field(String name, Shape shape, boolean leftOutWhenEmpty) {}
 
     /**
-     * A text, number or boolean.
+     * A string, number or boolean.
      *
      * @param zero as JSON
      */

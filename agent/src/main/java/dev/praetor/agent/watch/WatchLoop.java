@@ -69,8 +69,8 @@ public final class WatchLoop {
         }
         try {
             return progress.responded(source.call(plan, progress.last()));
-        } catch (IOException noAnswer) {
-            return progress.failed(String.valueOf(noAnswer.getMessage()));
+        } catch (IOException e) {
+            return progress.failed(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -64,8 +64,8 @@ public record WatchPlan(
             HttpHandlerSettings http = HttpHandlerSettings.parse(parameters.peek("http_handler_config"));
             parameters.take("http_handler_config");
             return http;
-        } catch (WatchException wrong) {
-            throw new WatchException("Failed to parse 'http_handler_config': " + wrong.getMessage());
+        } catch (WatchException e) {
+            throw new WatchException("Failed to parse 'http_handler_config': " + e.getMessage());
         }
     }
 

@@ -63,8 +63,8 @@ final class WatchProgress {
         Object parsed;
         try {
             parsed = missing ? null : JsonTree.parse(response.body());
-        } catch (JsonSyntaxException broken) {
-            return failed(String.valueOf(broken.getMessage()));
+        } catch (JsonSyntaxException e) {
+            return failed(String.valueOf(e.getMessage()));
         }
         failures = 0;
         String next =

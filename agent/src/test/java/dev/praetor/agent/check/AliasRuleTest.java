@@ -7,7 +7,7 @@ import dev.praetor.model.catalog.HealthCheckBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 5.5. */
+/** Covers semantics.md 5.5. */
 class AliasRuleTest {
 
     private static HealthCheck check(String id, String service, String status) {

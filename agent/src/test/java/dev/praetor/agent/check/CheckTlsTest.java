@@ -50,14 +50,14 @@ class CheckTlsTest {
         while (true) {
             try {
                 SSLSocket socket = (SSLSocket) server.accept();
-                Thread.ofVirtual().start(() -> response(socket));
+                Thread.ofVirtual().start(() -> respond(socket));
             } catch (IOException closed) {
                 return;
             }
         }
     }
 
-    private static void response(SSLSocket socket) {
+    private static void respond(SSLSocket socket) {
         try (socket) {
             if (socket.getInputStream().read(new byte[1024]) > 0) {
                 socket.getOutputStream()

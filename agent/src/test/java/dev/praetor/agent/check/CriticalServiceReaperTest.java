@@ -10,7 +10,7 @@ import dev.praetor.model.catalog.HealthCheckBuilder;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 5.9. */
+/** Covers semantics.md 5.9. */
 class CriticalServiceReaperTest {
 
     private static final Duration MINIMUM = Duration.ofMinutes(1);

@@ -64,14 +64,14 @@ final class FakeHttp2Server implements AutoCloseable {
         while (true) {
             try {
                 Socket client = socket.accept();
-                Thread.ofVirtual().start(() -> response(client));
+                Thread.ofVirtual().start(() -> respond(client));
             } catch (IOException closed) {
                 return;
             }
         }
     }
 
-    private void response(Socket client) {
+    private void respond(Socket client) {
         try (client) {
             InputStream in = client.getInputStream();
             OutputStream out = client.getOutputStream();

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 5.8. */
+/** Tests the truncation of check output (semantics.md 5.8). */
 class OutputTest {
 
     private static Tail tail(int maximum, String... parts) {

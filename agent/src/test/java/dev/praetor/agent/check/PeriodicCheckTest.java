@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 5.1. */
+/** Covers semantics.md 5.1. */
 class PeriodicCheckTest {
 
     private final ManualClock clock = new ManualClock();

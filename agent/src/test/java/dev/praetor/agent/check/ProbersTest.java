@@ -63,14 +63,14 @@ class ProbersTest {
         while (true) {
             try {
                 Socket socket = server.accept();
-                Thread.ofVirtual().start(() -> response(socket));
+                Thread.ofVirtual().start(() -> respond(socket));
             } catch (IOException closed) {
                 return;
             }
         }
     }
 
-    private void response(Socket socket) {
+    private void respond(Socket socket) {
         try (socket) {
             BufferedReader reader =
                     new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));

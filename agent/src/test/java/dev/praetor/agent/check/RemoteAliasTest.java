@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 5.5. */
+/** Covers semantics.md 5.5. */
 class RemoteAliasTest {
 
     private final ManualClock clock = new ManualClock();
@@ -75,7 +75,7 @@ class RemoteAliasTest {
         alias.start();
     }
 
-    private void response(long index, HealthCheck... checks) {
+    private void respond(long index, HealthCheck... checks) {
         parked.succeed(new RpcResponse<>(
                 new IndexedHealthChecks(
                         List.of(checks), new QueryMetaBuilder().index(index).build()),
@@ -99,10 +99,10 @@ class RemoteAliasTest {
 
     @Test
     void watchesTheRemoteNodeWithBlockingQueries() {
-        response(7, web("passing"));
+        respond(7, web("passing"));
         assertThat(shown()).isEqualTo("passing All checks passing.");
         timers.advance(Duration.ofSeconds(1));
-        response(9, web("critical"));
+        respond(9, web("critical"));
         assertThat(shown()).isEqualTo("critical Aliased check \"c\" failing: o");
         timers.advance(Duration.ofSeconds(1));
         assertThat(indexes).containsExactly(0L, 7L, 9L);
@@ -110,16 +110,16 @@ class RemoteAliasTest {
 
     @Test
     void restartsWhenTheIndexGoesBackward() {
-        response(7, web("passing"));
+        respond(7, web("passing"));
         timers.advance(Duration.ofSeconds(1));
-        response(3, web("passing"));
+        respond(3, web("passing"));
         timers.advance(Duration.ofSeconds(1));
         assertThat(indexes).containsExactly(0L, 7L, 0L);
     }
 
     @Test
     void detectsAMissingService() {
-        response(7);
+        respond(7);
         assertThat(shown()).isEqualTo("critical Service web could not be found on node far");
     }
 

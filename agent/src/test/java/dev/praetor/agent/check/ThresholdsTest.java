@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 5.7. */
+/** Covers semantics.md 5.7. */
 class ThresholdsTest {
 
     private static List<String> shown(Thresholds thresholds, String... results) {

@@ -97,14 +97,14 @@ class TlsProbersTest {
         while (true) {
             try {
                 Socket socket = server.accept();
-                Thread.ofVirtual().start(() -> response(socket));
+                Thread.ofVirtual().start(() -> respond(socket));
             } catch (IOException closed) {
                 return;
             }
         }
     }
 
-    private static void response(Socket socket) {
+    private static void respond(Socket socket) {
         try (socket) {
             if (socket.getInputStream().read(new byte[1024]) > 0) {
                 socket.getOutputStream()
@@ -234,7 +234,7 @@ class TlsProbersTest {
                 client.getOutputStream().write(("HTTP/1.1 " + status + "\r\n\r\n").getBytes(StandardCharsets.UTF_8));
                 if (status.startsWith("200")) {
                     SSLSocket secured = (SSLSocket) context.getSocketFactory().createSocket(client, null, true);
-                    response(secured);
+                    respond(secured);
                 }
             } catch (IOException closed) {
                 return;

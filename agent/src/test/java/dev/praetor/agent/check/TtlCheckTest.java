@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 5.4. */
+/** Covers semantics.md 5.4. */
 class TtlCheckTest {
 
     private final ManualClock clock = new ManualClock(1_000_000);

@@ -35,8 +35,8 @@ class AdviceTest {
                 "bind_addr = \"{{ GetInterfaceIP `no0` }}\"|bind_addr: no address found for {{ GetInterfaceIP `no0` }}",
             })
     void suggestsACorrection(String fragment, String advice) {
-        ConfigException refused = catchThrowableOfType(ConfigException.class, () -> ConfigFixture.dev(fragment));
-        assertThat(refused.advice()).isEqualTo(advice);
+        ConfigException rejected = catchThrowableOfType(ConfigException.class, () -> ConfigFixture.dev(fragment));
+        assertThat(rejected.advice()).isEqualTo(advice);
     }
 
     @Test

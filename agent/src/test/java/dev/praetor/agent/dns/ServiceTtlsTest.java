@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 10.9. */
+/** Covers semantics.md 10.9. */
 final class ServiceTtlsTest {
 
     @Test

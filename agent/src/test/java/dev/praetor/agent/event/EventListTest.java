@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** semantics.md rows 8.1 and 8.2. */
+/** Covers semantics.md rows 8.1 and 8.2. */
 class EventListTest {
 
     private static UserEvent event(String id, String name, long time) {

@@ -95,7 +95,7 @@ class UserEventsTest {
         assertThat(names()).isEmpty();
     }
 
-    /** wire-gossip.md row 7.1. */
+    /** Covers wire-gossip.md row 7.1. */
     @Test
     void clockAdvancesPastAllReceivedEvents() {
         assertThat(events.clock()).isEqualTo(1);

@@ -73,7 +73,7 @@ class BrokenRequestTest {
 
     @ParameterizedTest
     @CsvSource({"gzip", "'gzip, chunked'", "identity"})
-    void refusesOtherTransferEncodings(String encoding) {
+    void rejectsOtherTransferEncodings(String encoding) {
         String response =
                 server.exchange("PUT /v1/echo/a HTTP/1.1\r\n" + HOST + "Transfer-Encoding: " + encoding + "\r\n\r\n");
 
@@ -83,7 +83,7 @@ class BrokenRequestTest {
     }
 
     @Test
-    void refusesControlCharactersInTargetAndValues() {
+    void rejectsControlCharactersInTargetAndValues() {
         assertThat(server.exchange("GET /v1/echo/a\u0001 HTTP/1.1\r\n" + HOST + "\r\n"))
                 .startsWith("HTTP/1.1 400 Bad Request\r\n");
         assertThat(server.exchange("GET /v1/echo/a\u007f HTTP/1.1\r\n" + HOST + "\r\n"))

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rules of http-api.md section 1.1; the tables were taken from a Consul 1.21.4. */
+/** The rules of http-api.md section 1.1; the tables were taken from Consul 1.21.4. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DispatchTest {
     private static final String NO_ENDPOINT = "Invalid URL path: not a recognized HTTP API endpoint\n";
@@ -171,7 +171,7 @@ class DispatchTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"POST", "get", "PATCH", "CONNECT"})
-    void refusesOtherMethods(String method) {
+    void rejectsOtherMethods(String method) {
         assertThat(server.call(method, "/v1/exact"))
                 .startsWith("HTTP/1.1 405 Method Not Allowed")
                 .contains("Allow: OPTIONS,GET\r\n")
@@ -179,7 +179,7 @@ class DispatchTest {
     }
 
     @Test
-    void refusesHeadWithoutABody() {
+    void rejectsHeadWithoutABody() {
         assertThat(server.call("HEAD", "/v1/exact"))
                 .startsWith("HTTP/1.1 405")
                 .contains("Content-Length: 23")

@@ -34,7 +34,7 @@ final class EarlyResponseTest {
      * Returns the response to a head. The body is sent after the response ends, which fails if the connection was
      * reset.
      */
-    private static String answerBeforeBody(InetSocketAddress address, String head) throws IOException {
+    private static String responseBeforeBody(InetSocketAddress address, String head) throws IOException {
         try (RawClient client = new RawClient(address)) {
             String response = client.send(head).readAll();
             client.sendOrFail(new byte[4_000_000]);
@@ -56,14 +56,15 @@ final class EarlyResponseTest {
     void drainsTheBodyOfARejectedRequest(String target, String headers, int status) throws IOException {
         String head = "PUT " + target + " HTTP/1.1~Host: x~" + headers + "~~";
 
-        assertThat(answerBeforeBody(server.address, head.replace("~", "\r\n"))).startsWith("HTTP/1.1 " + status);
+        assertThat(responseBeforeBody(server.address, head.replace("~", "\r\n")))
+                .startsWith("HTTP/1.1 " + status);
     }
 
     @Test
     void drainsPlainHttpOnTheHttpsPort() throws IOException, TlsException {
         ServerTls tls = ServerTls.of(TlsLibrary.fastest(), null, List.of(), List.of("TLSv1.3"), List.of(), false);
 
-        assertThat(answerBeforeBody(server.secure(() -> tls), HEAD)).endsWith("to an HTTPS server.\n");
+        assertThat(responseBeforeBody(server.secure(() -> tls), HEAD)).endsWith("to an HTTPS server.\n");
     }
 
     @Test
@@ -72,7 +73,7 @@ final class EarlyResponseTest {
         try {
             // Connect sequentially, more often than the linger limit, so each connection must release its permit.
             for (int i = 0; i < HttpServer.MAX_REJECTED + 10; i++) {
-                assertThat(answerBeforeBody(server.address, HEAD)).startsWith("HTTP/1.1 429");
+                assertThat(responseBeforeBody(server.address, HEAD)).startsWith("HTTP/1.1 429");
             }
         } finally {
             clients.forEach(RawClient::close);

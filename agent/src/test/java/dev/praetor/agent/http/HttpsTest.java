@@ -124,7 +124,7 @@ final class HttpsTest {
     }
 
     @Test
-    void refusesClientsWithoutATrustedCertificateWhenItVerifies() throws Exception {
+    void rejectsClientsWithoutATrustedCertificateWhenItVerifies() throws Exception {
         ServerTls tls = tls(true);
         InetSocketAddress address = server.secure(() -> tls);
         try (HttpClient known = client(authority.issue("client", "127.0.0.1"));
@@ -225,7 +225,7 @@ final class HttpsTest {
         }
     }
 
-    private String answerTo(InetSocketAddress address, String bytes) {
+    private String responseTo(InetSocketAddress address, String bytes) {
         try (RawClient client = new RawClient(address)) {
             return client.send(bytes).readAll();
         }
@@ -236,11 +236,11 @@ final class HttpsTest {
         ServerTls tls = tls(false);
         InetSocketAddress address = server.secure(() -> tls);
         for (String start : List.of("GET / HTTP/1.1\r\nHost: x\r\n\r\n", "HEAD /", "POST /", "PUT /v1", "OPTIONS *")) {
-            assertThat(answerTo(address, start))
+            assertThat(responseTo(address, start))
                     .isEqualTo("HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n");
         }
         for (String start : List.of("DELETE / HTTP/1.1\r\n\r\n", "hello world")) {
-            assertThat(answerTo(address, start)).isEmpty();
+            assertThat(responseTo(address, start)).isEmpty();
         }
     }
 
@@ -251,7 +251,7 @@ final class HttpsTest {
         try (HttpClient client = client(null)) {
             assertThatThrownBy(() -> get(client, address, "/v1/exact")).isInstanceOf(IOException.class);
         }
-        assertThat(answerTo(address, "GET / HTTP/1.1\r\n\r\n")).contains("an HTTPS server");
+        assertThat(responseTo(address, "GET / HTTP/1.1\r\n\r\n")).contains("an HTTPS server");
     }
 
     @Test
@@ -260,7 +260,7 @@ final class HttpsTest {
         try (TestServer impatient = new TestServer(patient(Duration.ofMillis(200)))) {
             InetSocketAddress address = impatient.secure(() -> tls);
             for (String start : List.of("", "GET", "\u0016", "\u0016\u0003\u0001")) {
-                assertThat(answerTo(address, start)).doesNotContain("HTTP");
+                assertThat(responseTo(address, start)).doesNotContain("HTTP");
             }
         }
     }
@@ -277,7 +277,7 @@ final class HttpsTest {
                             .build(),
                     BodyHandlers.ofString());
             // Outlast the handshake timeout, shown by a second, idle client being disconnected.
-            assertThat(answerTo(address, "")).isEmpty();
+            assertThat(responseTo(address, "")).isEmpty();
             assertThat(waiting).isNotDone();
             hasty.parked.element().succeed(Response.json("7".getBytes(StandardCharsets.UTF_8)));
             assertThat(waiting.get().body()).isEqualTo("7");
@@ -297,7 +297,7 @@ final class HttpsTest {
                 counted.add(socket);
                 socket.startHandshake();
             }
-            assertThat(answerTo(address, "")).isEmpty();
+            assertThat(responseTo(address, "")).isEmpty();
         } finally {
             for (Socket each : counted) {
                 each.close();

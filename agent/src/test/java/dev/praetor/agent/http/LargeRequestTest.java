@@ -48,7 +48,7 @@ final class LargeRequestTest {
 
     /** Any two 3 MB bodies fit into 8 MB, but the third does not. */
     @Test
-    void refusesUnfinishedBodiesThatWouldFillTheHeap() throws Exception {
+    void rejectsUnfinishedBodiesThatWouldFillTheHeap() throws Exception {
         try (TestServer server = new TestServer(HttpSettings.defaults(), 2, new BodyMemory(8 * MEGABYTE));
                 RawClient first = server.connect();
                 RawClient second = server.connect();

@@ -201,8 +201,8 @@ class PermissionsTest {
         try {
             RuleSet set = RuleSet.parse(rules);
             return Reply.of(new Permissions(Authorizer.of(List.of(set), false), "a"));
-        } catch (RulesException wrong) {
-            throw new AssertionError(rules, wrong);
+        } catch (RulesException e) {
+            throw new AssertionError(rules, e);
         }
     }
 

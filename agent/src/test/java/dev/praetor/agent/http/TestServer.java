@@ -51,7 +51,7 @@ final class TestServer implements AutoCloseable {
         live = new LiveSettings(settings);
         Routes routes = new Routes();
         routes.route("/v1/echo/", List.of("GET", "PUT", "DELETE"), TestServer::echo);
-        routes.route("/v1/small/", List.of("PUT"), SMALL_BODY, TestServer::refuseLarge);
+        routes.route("/v1/small/", List.of("PUT"), SMALL_BODY, TestServer::rejectLarge);
         routes.route(
                 "/v1/exact",
                 List.of("GET"),
@@ -86,7 +86,7 @@ final class TestServer implements AutoCloseable {
         return Reply.of(new Response(200, "text/plain", List.of(), text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static Reply<Response> refuseLarge(Request request) {
+    private static Reply<Response> rejectLarge(Request request) {
         if (request.argumentText().isEmpty()) {
             throw new HttpError(400, "Missing key name");
         }
@@ -116,9 +116,9 @@ final class TestServer implements AutoCloseable {
                     uploaded.set(length);
                 }
                 reply.succeed(Response.text(200, length + " " + sum.getValue()));
-            } catch (IOException broken) {
-                uploadProblems.add(String.valueOf(broken.getMessage()));
-                reply.fail(new HttpError(500, String.valueOf(broken.getMessage())));
+            } catch (IOException e) {
+                uploadProblems.add(String.valueOf(e.getMessage()));
+                reply.fail(new HttpError(500, String.valueOf(e.getMessage())));
             }
         });
         return reply;

@@ -83,7 +83,7 @@ final class UnixSocketTest {
 
     /** As in Consul, which cannot tell where the client is. */
     @Test
-    void refusesWritesWhenWritersAreRestrictedToNetworks() throws IOException {
+    void rejectsWritesWhenWritersAreRestrictedToNetworks() throws IOException {
         HttpSettings plain = HttpSettings.defaults();
         Path socket = directory.resolve("http.sock");
         server.bind(socket, UnixSocketFile.PLAIN);

@@ -139,7 +139,7 @@ final class UploadTest {
     }
 
     @Test
-    void refusesBrokenChunks() throws IOException {
+    void rejectsBrokenChunks() throws IOException {
         try (Socket socket = connect()) {
             send(
                     socket,

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** config.md section 5. */
+/** Covers config.md section 5. */
 class ConfiguredDefinitionsTest {
 
     @SuppressWarnings("unchecked") // the tests give objects

@@ -9,7 +9,7 @@ import dev.praetor.model.catalog.Weights;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 4.12 and 5.10. */
+/** Covers semantics.md 4.12 and 5.10. */
 class ConversionsTest {
 
     private static NodeService service(String json) {

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** config.md 8.3; the file names and forms were compared with those of a Consul 1.21.4. */
+/** File names and formats match Consul 1.21.4 (config.md 8.3). */
 class FileStoreTest {
 
     /** SHA-256 of {@code web}. */

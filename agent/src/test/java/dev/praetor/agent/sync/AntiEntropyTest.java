@@ -28,7 +28,7 @@ import java.util.Random;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md section 6. */
+/** Covers semantics.md section 6. */
 class AntiEntropyTest {
 
     private final ManualTimers timers = new ManualTimers(new ManualClock());

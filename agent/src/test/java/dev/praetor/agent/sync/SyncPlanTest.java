@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md section 6. */
+/** Covers semantics.md section 6. */
 class SyncPlanTest {
 
     private static final NodeService WEB =

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** When a watch invokes its handler, following the {@code watch} package of Consul's API module. */
+/** Tests when a watch invokes its handler, following the {@code watch} package of Consul's API module. */
 class WatchProgressTest {
 
     private static WatchProgress progress(Map<String, Object> parameters) throws WatchException {
@@ -92,7 +92,7 @@ class WatchProgressTest {
         WatchProgress progress = progress(Map.of("type", "event"));
         String first = "11111111-2222-3333-4444-555555555555";
         String second = "00000000-0000-0000-0000-0000000000ff";
-        // The index of a list of events is made of the last one's UUID.
+        // An event list's index is derived from the last event's UUID.
         String index = Long.toUnsignedString(0x1111111122223333L ^ 0x4444555555555555L);
         progress.responded(response(200, index, "[{\"ID\":\"" + first + "\",\"Name\":\"a\",\"Payload\":null}]"));
 

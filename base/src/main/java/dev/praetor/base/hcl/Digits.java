@@ -1,6 +1,6 @@
 package dev.praetor.base.hcl;
 
-/** Reads the parts of numbers and escapes that HCL and its JSON have in common. Each returns the character it stopped at. */
+/** Scans number and escape syntax shared by HCL and JSON. Each method returns the character at which it stopped. */
 final class Digits {
 
     private Digits() {}

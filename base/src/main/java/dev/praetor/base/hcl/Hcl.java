@@ -30,8 +30,7 @@ public final class Hcl {
     }
 
     /**
-     * Like {@link #parse}, for a text that holds data. A JSON object stays one object, where HCL would split an object that has only objects as members into one
-     * block per member.
+     * Like {@link #parse}, but for data files. A JSON object whose members are all objects stays intact instead of being split into one block per member.
      *
      * @param repeated receives the keys that are assigned more than once, up to {@link RepeatedKey#MAX_REPORTED}
      * @throws HclException when it is not HCL

@@ -11,8 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses JSON into maps in order of their keys' first appearance (the last of equal keys wins), lists, strings, booleans, {@link JsonNumber} and
- * {@code null}. Strict as Go's decoder, with its error texts; at most 1,000 levels deep. Used by one thread.
+ * Parses JSON into maps, lists, strings, booleans, {@link JsonNumber} and {@code null}. Maps keep insertion order, and the last duplicate key wins. Strictness and error messages match Go's decoder. Nesting is limited to 1,000 levels. Used by one thread.
  */
 public final class JsonTree {
 

@@ -9,8 +9,7 @@ import org.slf4j.event.KeyValuePair;
 import org.slf4j.event.Level;
 
 /**
- * hclog's line: time, level padded to seven, module, message and {@code key=value} pairs. A value with anything but printable ASCII without blanks,
- * {@code =} and quotes is quoted; one of several lines follows indented.
+ * The hclog text format: time, level, module, message and {@code key=value} pairs. Values are quoted if necessary, and multiline values are indented below their key.
  */
 final class TextFormat implements LogFormat {
 
@@ -76,7 +75,7 @@ final class TextFormat implements LogFormat {
         out.append('"');
     }
 
-    /** Items in quotes, as hclog shows a slice of strings. */
+    /** Appends quoted items, as hclog prints a slice of strings. */
     private static void list(StringBuilder out, String key, List<?> items) {
         out.append(' ').append(key).append('=');
         char separator = '[';

@@ -26,7 +26,7 @@ public final class NamedMetrics {
     private final ConcurrentMap<Id, Sample> samples = new ConcurrentHashMap<>();
     private final Function<Id, Sample> factory;
     private final @Nullable Sinks sinks;
-    private final long keptMillis;
+    private final long idleMillis;
 
     /**
      * @param factory creates a metric
@@ -35,7 +35,7 @@ public final class NamedMetrics {
     NamedMetrics(Function<Id, Sample> factory, @Nullable Sinks sinks, long retentionMillis) {
         this.factory = factory;
         this.sinks = sinks;
-        this.keptMillis = Math.max(MIN_RETENTION_MILLIS, retentionMillis);
+        this.idleMillis = Math.max(MIN_RETENTION_MILLIS, retentionMillis);
     }
 
     /** Increments a counter. The name excludes the prefix. */
@@ -49,12 +49,12 @@ public final class NamedMetrics {
     }
 
     private void add(ConcurrentMap<Id, Sample> all, int max, Id id, double value) {
-        Sample known = all.get(id);
-        if (known == null && all.size() < max) {
-            known = all.computeIfAbsent(id, factory);
+        Sample metric = all.get(id);
+        if (metric == null && all.size() < max) {
+            metric = all.computeIfAbsent(id, factory);
         }
-        if (known != null) {
-            known.add(value);
+        if (metric != null) {
+            metric.add(value);
         } else if (sinks != null) {
             sinks.emit(id, value);
         }
@@ -69,10 +69,10 @@ public final class NamedMetrics {
     }
 
     private void rotate(ConcurrentMap<Id, Sample> all, int max, long nowMillis) {
-        long kept = all.size() >= max ? 0 : keptMillis;
+        long maxIdleMillis = all.size() >= max ? 0 : idleMillis;
         all.values().removeIf(each -> {
             each.rotate(nowMillis);
-            return each.isUnused(nowMillis, kept);
+            return each.isUnused(nowMillis, maxIdleMillis);
         });
     }
 

@@ -36,7 +36,7 @@ final class UdpTransport implements Transport {
         }
         try {
             open.write(ByteBuffer.wrap(packet));
-        } catch (PortUnreachableException nobody) {
+        } catch (PortUnreachableException failure) {
             // An earlier packet found no listener, but one may start later.
         }
     }

@@ -14,7 +14,7 @@ public final class Deadline implements AutoCloseable {
 
     private final Timers.Timeout timeout;
     private @Nullable Closeable guarded;
-    private boolean over;
+    private boolean finished;
     private boolean expired;
 
     /** Starts the timer. */
@@ -25,14 +25,14 @@ public final class Deadline implements AutoCloseable {
     /** Guards a socket and closes the previous one. */
     public <T extends Closeable> T guard(T socket) {
         Closeable previous;
-        boolean late;
+        boolean alreadyFinished;
         synchronized (this) {
             previous = guarded;
             guarded = socket;
-            late = over;
+            alreadyFinished = finished;
         }
         closeQuietly(previous);
-        if (late) {
+        if (alreadyFinished) {
             closeQuietly(socket);
         }
         return socket;
@@ -51,7 +51,7 @@ public final class Deadline implements AutoCloseable {
 
     private void expire() {
         synchronized (this) {
-            expired = !over;
+            expired = !finished;
         }
         end();
     }
@@ -59,7 +59,7 @@ public final class Deadline implements AutoCloseable {
     private void end() {
         Closeable open;
         synchronized (this) {
-            over = true;
+            finished = true;
             open = guarded;
             guarded = null;
         }

@@ -23,7 +23,7 @@ enum ByteOrderMark {
         this.character = character;
     }
 
-    /** The mark that a text begins with. */
+    /** Returns the byte order mark at the start of the input. */
     static ByteOrderMark of(byte[] text) {
         for (ByteOrderMark mark : values()) {
             byte[] bytes = mark.bytes();

@@ -27,7 +27,7 @@ public final class CertificateRules {
     private static final int IP_ADDRESS = 7;
 
     /** With this many names or more, errors give only the count. */
-    private static final int MANY = 100;
+    private static final int MAX_LISTED_NAMES = 100;
 
     private CertificateRules() {}
 
@@ -38,8 +38,8 @@ public final class CertificateRules {
      * @return {@code null} if it is valid, otherwise the message that follows {@code x509: }
      */
     public static @Nullable String rejection(X509Certificate certificate, String host, Instant now) {
-        String outOfTime = outOfTime(certificate, now);
-        return outOfTime != null ? outOfTime : mismatch(certificate, unbracketed(host));
+        String validityError = outOfTime(certificate, now);
+        return validityError != null ? validityError : mismatch(certificate, unbracketed(host));
     }
 
     /** Whether a host is an IP address, with or without brackets. */
@@ -90,7 +90,7 @@ public final class CertificateRules {
                     ? "certificate is not valid for any names, but wanted to match " + host
                     : "cannot validate certificate for " + expected + " because it doesn't contain any IP SANs";
         }
-        if (valid.size() >= MANY) {
+        if (valid.size() >= MAX_LISTED_NAMES) {
             return "certificate is valid for " + valid.size() + (address == null ? " names" : " IP SANs")
                     + ", but none matched " + expected;
         }
@@ -123,7 +123,7 @@ public final class CertificateRules {
     private static boolean hasNames(X509Certificate certificate) {
         try {
             return certificate.getSubjectAlternativeNames() != null;
-        } catch (CertificateParsingException broken) {
+        } catch (CertificateParsingException e) {
             return true;
         }
     }
@@ -139,7 +139,7 @@ public final class CertificateRules {
                     }
                 }
             }
-        } catch (CertificateParsingException broken) {
+        } catch (CertificateParsingException e) {
             // A certificate with unparsable names matches no host.
         }
         return names;

@@ -177,7 +177,7 @@ final class ChainValidator {
         try {
             List<String> usages = certificate.getExtendedKeyUsage();
             return usages == null || usages.contains(usage.identifier()) || usages.contains(ANY_USAGE);
-        } catch (CertificateParsingException broken) {
+        } catch (CertificateParsingException failure) {
             return true;
         }
     }

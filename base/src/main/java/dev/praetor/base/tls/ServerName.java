@@ -31,7 +31,7 @@ public final class ServerName {
     private static boolean isValidSni(String name) {
         try {
             return !new SNIHostName(name).getAsciiName().endsWith(".");
-        } catch (IllegalArgumentException beyond) {
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }

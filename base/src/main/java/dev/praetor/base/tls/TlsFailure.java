@@ -86,8 +86,8 @@ public final class TlsFailure {
 
     private static @Nullable String rejection(Throwable failure) {
         for (Throwable at = failure; at != null; at = at.getCause()) {
-            if (at instanceof CertificateRejectedException refused) {
-                return refused.getMessage();
+            if (at instanceof CertificateRejectedException rejected) {
+                return rejected.getMessage();
             }
         }
         return null;

@@ -31,7 +31,7 @@ final class X500Names {
                 }
             }
             return "";
-        } catch (InvalidNameException broken) {
+        } catch (InvalidNameException e) {
             return "";
         }
     }

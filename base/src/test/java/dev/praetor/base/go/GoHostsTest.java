@@ -27,7 +27,7 @@ class GoHostsTest {
     }
 
     @Test
-    void refusesAnEmptyName() {
+    void rejectsAnEmptyName() {
         assertThatThrownBy(() -> GoHosts.lookup("")).hasMessage("lookup : no such host");
     }
 

@@ -110,14 +110,14 @@ class GoTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-", "_1", "1_", "1__0", "0x", "0x_", "0_", "08", "1a", "0b2", " 1", "١"})
-    void refusesMalformedNumbersOfAnyBase(String text) {
+    void rejectsMalformedNumbersOfAnyBase(String text) {
         assertThatThrownBy(() -> GoNumbers.parseIntOfAnyBase(text, 64))
                 .hasMessage("strconv.ParseInt: parsing \"" + text + "\": invalid syntax");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"65536", "0x10000", "99999999999999999999999999"})
-    void refusesNumbersOfAnyBaseOutOfRange(String text) {
+    void rejectsNumbersOfAnyBaseOutOfRange(String text) {
         assertThatThrownBy(() -> GoNumbers.parseUintOfAnyBase(text, 16))
                 .hasMessage("strconv.ParseUint: parsing \"" + text + "\": value out of range");
         assertThatThrownBy(() -> GoNumbers.parseIntOfAnyBase("9223372036854775808", 64))

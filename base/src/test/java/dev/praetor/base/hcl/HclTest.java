@@ -201,8 +201,8 @@ class HclTest {
     private static void readOrRefuse(byte[] text, long seed) {
         try {
             assertThat(Hcl.parse(text)).as("seed %d", seed).isNotNull();
-        } catch (HclException refused) {
-            assertThat(refused.text()).as("seed %d", seed).isNotEmpty();
+        } catch (HclException rejected) {
+            assertThat(rejected.text()).as("seed %d", seed).isNotEmpty();
         }
     }
 }

@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Lines as a Consul 1.21.4 sends them to statsd, statsite and Datadog's agent. */
+/** Lines as Consul 1.21.4 sends them to statsd, statsite and Datadog's agent. */
 final class LineSinkTest {
 
     private final ManualClock clock = new ManualClock();

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** metrics.md section 1 and 1.1. */
+/** Covers metrics.md section 1 and 1.1. */
 class MetricsTest {
 
     private final ManualClock clock = new ManualClock();

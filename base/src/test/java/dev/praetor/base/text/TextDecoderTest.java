@@ -53,7 +53,7 @@ class TextDecoderTest {
     }
 
     @Test
-    void refusesUtf16ThatIsCutOffOrHasHalfACharacter() {
+    void rejectsUtf16ThatIsCutOffOrHasHalfACharacter() {
         assertThatThrownBy(() -> TextDecoder.utf8(new byte[] {(byte) 0xff, (byte) 0xfe, 'a', 0, 'b'}))
                 .hasMessageStartingWith("line 1, column 2: invalid UTF-16LE");
         assertThatThrownBy(() -> TextDecoder.utf8(new byte[] {(byte) 0xfe, (byte) 0xff, (byte) 0xdc, 0, 0, 'b'}))
@@ -71,7 +71,7 @@ class TextDecoderTest {
     }
 
     @Test
-    void refusesFilesThatAreTooLong(@TempDir Path directory) throws IOException {
+    void rejectsFilesThatAreTooLong(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("long.json");
         try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
             out.setLength(TextDecoder.MAX_LENGTH + 1L);

@@ -66,7 +66,7 @@ class CertificateRulesTest {
         300.0.0.1 | certificate is valid for localhost, *.web.example, not 300.0.0.1
         a b | certificate is valid for localhost, *.web.example, not a b
         """)
-    void refusesOtherNames(String host, String text) throws Exception {
+    void rejectsOtherNames(String host, String text) throws Exception {
         X509Certificate certificate = certificate("localhost", "*.web.example", "10.0.0.1", "fe80::1:0");
         assertThat(CertificateRules.rejection(certificate, host, NOW)).isEqualTo(text);
     }
@@ -79,12 +79,12 @@ class CertificateRulesTest {
         127.0.0.1 | cannot validate certificate for 127.0.0.1 because it doesn't contain any IP SANs
         [::2] | cannot validate certificate for ::2 because it doesn't contain any IP SANs
         """)
-    void refusesACertificateWithoutNames(String host, String text) throws Exception {
+    void rejectsACertificateWithoutNames(String host, String text) throws Exception {
         assertThat(CertificateRules.rejection(certificate(), host, NOW)).isEqualTo(text);
     }
 
     @Test
-    void refusesACertificateWithNamesOfTheOtherKindOnly() throws Exception {
+    void rejectsACertificateWithNamesOfTheOtherKindOnly() throws Exception {
         assertThat(CertificateRules.rejection(certificate("localhost"), "127.0.0.1", NOW))
                 .isEqualTo("cannot validate certificate for 127.0.0.1 because it doesn't contain any IP SANs");
         assertThat(CertificateRules.rejection(certificate("127.0.0.1"), "common.example", NOW))

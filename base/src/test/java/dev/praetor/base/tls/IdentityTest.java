@@ -107,7 +107,7 @@ final class IdentityTest {
     }
 
     @Test
-    void refusesEncryptedKeys() {
+    void rejectsEncryptedKeys() {
         byte[] certificate = certificate(TestPem.keys("RSA"));
         assertRejected(
                 certificate,
@@ -204,8 +204,8 @@ final class IdentityTest {
     private static void load(byte[] certificate, byte[] key) {
         try {
             Identity.of(certificate, key);
-        } catch (TlsException refused) {
-            assertThat(refused.getMessage()).isNotEmpty();
+        } catch (TlsException rejected) {
+            assertThat(rejected.getMessage()).isNotEmpty();
         }
     }
 }

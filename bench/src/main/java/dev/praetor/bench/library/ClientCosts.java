@@ -116,10 +116,10 @@ final class ClientCosts {
                 }
                 writes.getLast().put("k/" + number, "changed");
             }
-            long began = System.nanoTime();
+            long startedAt = System.nanoTime();
             writes.forEach(client.keys()::putAll);
             changed.await();
-            double received = (System.nanoTime() - began) / 1e6;
+            double received = (System.nanoTime() - startedAt) / 1e6;
             watches.forEach(Watch::close);
             return List.of(
                     new Measurement("client: threads for " + WATCHES + " watches", "", started),

@@ -46,27 +46,27 @@ public final class StreamClient implements Closeable {
 
     /** Tracks message boundaries on a stream. Each message has a five-byte header. Confined to the reader thread. */
     private static final class Events {
-        private static final int HEAD = 5;
+        private static final int HEADER_BYTES = 5;
 
-        private int headRead;
-        private int missing;
+        private int headerBytesRead;
+        private int remaining;
 
         /** Consumes a chunk of the stream and returns the number of messages it completes. */
         int read(byte[] part) {
             int ended = 0;
-            int place = 0;
-            while (place < part.length) {
-                if (headRead < HEAD) {
-                    missing = headRead == 0 ? 0 : missing << Byte.SIZE | part[place] & 0xFF;
-                    headRead++;
-                    place++;
+            int offset = 0;
+            while (offset < part.length) {
+                if (headerBytesRead < HEADER_BYTES) {
+                    remaining = headerBytesRead == 0 ? 0 : remaining << Byte.SIZE | part[offset] & 0xFF;
+                    headerBytesRead++;
+                    offset++;
                 } else {
-                    int taken = Math.min(missing, part.length - place);
-                    missing -= taken;
-                    place += taken;
+                    int taken = Math.min(remaining, part.length - offset);
+                    remaining -= taken;
+                    offset += taken;
                 }
-                if (headRead == HEAD && missing == 0) {
-                    headRead = 0;
+                if (headerBytesRead == HEADER_BYTES && remaining == 0) {
+                    headerBytesRead = 0;
                     ended++;
                 }
             }
@@ -161,14 +161,14 @@ public final class StreamClient implements Closeable {
                 int head = in.readInt();
                 int flags = in.readByte();
                 int stream = in.readInt();
-                take(head & 0xFF, flags, stream, in.readNBytes(head >>> Byte.SIZE));
+                handleFrame(head & 0xFF, flags, stream, in.readNBytes(head >>> Byte.SIZE));
             }
         } catch (IOException ended) {
             failure = failure == null ? "the connection closed: " + ended.getMessage() : failure;
         }
     }
 
-    private void take(int type, int flags, int stream, byte[] payload) throws IOException {
+    private void handleFrame(int type, int flags, int stream, byte[] payload) throws IOException {
         switch (type) {
             case DATA -> events.add(streams[stream / 2].read(payload));
             case HEADERS -> failure = (flags & END_STREAM) == 0 ? failure : "a stream ended";

@@ -91,7 +91,7 @@ record LeaderKill(String name, int kills) implements Scenario {
                         accepted.compareAndSet(0, System.nanoTime());
                     }
                 }
-            } catch (IOException broken) {
+            } catch (IOException e) {
                 Thread.onSpinWait(); // Reconnect.
             }
         }

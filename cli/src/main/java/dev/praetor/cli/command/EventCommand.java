@@ -16,14 +16,14 @@ import java.util.List;
 /** {@code event}: fires a user event to all agents, or to those that match the filters. */
 public final class EventCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> name = own.string("name", "", "Name of the event.");
-    private final NodeFilter filter = new NodeFilter(own);
+    private final FlagSet commandFlags = new FlagSet();
+    private final Setting<String> name = commandFlags.string("name", "", "Name of the event.");
+    private final NodeFilter filter = new NodeFilter(commandFlags);
     private final ClientFlags client = new ClientFlags();
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> rest = CommandSetup.parse(arguments, own.and(client.flags()), terminal);
+        List<String> rest = CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal);
         if (rest == null) {
             return 1;
         }
@@ -80,6 +80,6 @@ public final class EventCommand implements Command {
               Target only nodes that run a service with a given tag:
 
                   $ praetor event -name=restart -service='^web$' -tag=canary\
-            """, client.flags(), own);
+            """, client.flags(), commandFlags);
     }
 }

@@ -15,16 +15,17 @@ import java.util.List;
 /** {@code force-leave}: marks a failed member as left. */
 public final class ForceLeaveCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> prune = own.bool("prune", "Remove agent completely from list of members");
-    private final Setting<Boolean> wan = own.bool("wan", "Exclusively leave the agent from the WAN serf pool.");
+    private final FlagSet commandFlags = new FlagSet();
+    private final Setting<Boolean> prune = commandFlags.bool("prune", "Remove agent completely from list of members");
+    private final Setting<Boolean> wan =
+            commandFlags.bool("wan", "Exclusively leave the agent from the WAN serf pool.");
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope = new ScopeFlags(false);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> names =
-                CommandSetup.parse(arguments, own.and(client.flags()).and(scope.tenants()), terminal);
+                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.tenants()), terminal);
         if (names == null) {
             return 1;
         }
@@ -62,6 +63,6 @@ public final class ForceLeaveCommand implements Command {
 
               -prune    Removes the member from the member list immediately
               -wan      Applies the change to the WAN pool only\
-            """, client.flags(), own.and(scope.tenants()));
+            """, client.flags(), commandFlags.and(scope.tenants()));
     }
 }

@@ -15,15 +15,15 @@ import java.util.List;
 /** {@code join}: joins the agent to a cluster, with one request per address. */
 public final class JoinCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> wan = own.bool("wan", "Joins a server to another server in the WAN pool.");
+    private final FlagSet commandFlags = new FlagSet();
+    private final Setting<Boolean> wan = commandFlags.bool("wan", "Joins a server to another server in the WAN pool.");
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope = new ScopeFlags(false);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> addresses =
-                CommandSetup.parse(arguments, own.and(client.flags()).and(scope.tenants()), terminal);
+                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.tenants()), terminal);
         if (addresses == null) {
             return 1;
         }
@@ -63,6 +63,6 @@ public final class JoinCommand implements Command {
 
               Joins the running agent to a cluster by contacting the given members. The
               command succeeds if at least one of them responds.\
-            """, client.flags(), own.and(scope.tenants()));
+            """, client.flags(), commandFlags.and(scope.tenants()));
     }
 }

@@ -22,26 +22,26 @@ public final class KeyringCommand implements Command {
 
     private static final long MAX_RELAY_FACTOR = 5;
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> list = own.bool("list", "Lists the installed keys.");
-    private final Setting<Boolean> listPrimary = own.bool("list-primary", "Lists the primary keys.");
-    private final Setting<String> install =
-            own.string("install", "", "Installs a key on all members, which can then decrypt messages that use it.");
-    private final Setting<String> use =
-            own.string("use", "", "Makes an installed key the primary key, which members use to encrypt messages.");
+    private final FlagSet commandFlags = new FlagSet();
+    private final Setting<Boolean> list = commandFlags.bool("list", "Lists the installed keys.");
+    private final Setting<Boolean> listPrimary = commandFlags.bool("list-primary", "Lists the primary keys.");
+    private final Setting<String> install = commandFlags.string(
+            "install", "", "Installs a key on all members, which can then decrypt messages that use it.");
+    private final Setting<String> use = commandFlags.string(
+            "use", "", "Makes an installed key the primary key, which members use to encrypt messages.");
     private final Setting<String> remove =
-            own.string("remove", "", "Removes a key. The primary key cannot be removed.");
-    private final Setting<Long> relayFactor = own.integer(
+            commandFlags.string("remove", "", "Removes a key. The primary key cannot be removed.");
+    private final Setting<Long> relayFactor = commandFlags.integer(
             "relay-factor",
             0,
             "Relays each response through this many other members (at most 5), for unreliable networks.");
     private final Setting<Boolean> localOnly =
-            own.bool("local-only", "Queries the local datacenter only. Requires -list.");
+            commandFlags.bool("local-only", "Queries the local datacenter only. Requires -list.");
     private final ClientFlags client = new ClientFlags();
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parse(arguments, own.and(client.flags()), terminal) == null) {
+        if (CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal) == null) {
             return 1;
         }
         Map<KeyringAction, String> requested = requested();
@@ -153,6 +153,6 @@ public final class KeyringCommand implements Command {
                   $ praetor keyring -list
 
               The command fails unless every member completes the operation.\
-            """, client.flags(), own);
+            """, client.flags(), commandFlags);
     }
 }

@@ -22,18 +22,18 @@ public final class MaintCommand implements Command {
     private static final String NODE_CHECK = "_node_maintenance";
     private static final String SERVICE_CHECK = "_service_maintenance:";
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> enable = own.bool("enable", "Enables maintenance mode.");
-    private final Setting<Boolean> disable = own.bool("disable", "Disables maintenance mode.");
-    private final Setting<String> reason =
-            own.string("reason", "", "Reason for the maintenance, shown in the notes of the maintenance health check.");
-    private final Setting<String> service = own.string(
+    private final FlagSet commandFlags = new FlagSet();
+    private final Setting<Boolean> enable = commandFlags.bool("enable", "Enables maintenance mode.");
+    private final Setting<Boolean> disable = commandFlags.bool("disable", "Disables maintenance mode.");
+    private final Setting<String> reason = commandFlags.string(
+            "reason", "", "Reason for the maintenance, shown in the notes of the maintenance health check.");
+    private final Setting<String> service = commandFlags.string(
             "service", "", "ID of a service on this agent. Without it, the command applies to the whole node.");
     private final ClientFlags client = new ClientFlags();
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parse(arguments, own.and(client.flags()), terminal) == null) {
+        if (CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal) == null) {
             return 1;
         }
         String misuse = misuse();
@@ -139,6 +139,6 @@ public final class MaintCommand implements Command {
 
               Without -enable or -disable, the command prints the current maintenance
               status.\
-            """, client.flags(), own);
+            """, client.flags(), commandFlags);
     }
 }

@@ -27,23 +27,24 @@ public final class MembersCommand implements Command {
 
     private static final int NO_MEMBERS = 2;
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> detailed = own.bool("detailed", "Provides detailed information about nodes.");
-    private final Setting<Boolean> wan = own.bool(
+    private final FlagSet commandFlags = new FlagSet();
+    private final Setting<Boolean> detailed =
+            commandFlags.bool("detailed", "Provides detailed information about nodes.");
+    private final Setting<Boolean> wan = commandFlags.bool(
             "wan", "If the agent is in server mode, this can be used to return the other peers in the WAN pool.");
-    private final Setting<String> status = own.string(
+    private final Setting<String> status = commandFlags.string(
             "status",
             ".*",
             "If provided, output is filtered to only nodes matching the regular expression for status.");
-    private final Setting<String> segment = own.string(
+    private final Setting<String> segment = commandFlags.string(
             "segment", "_all", "(Enterprise-only) If provided, output is filtered to only nodes inthe given segment.");
-    private final Setting<String> filter = own.string("filter", "", "Filter to use with the request");
+    private final Setting<String> filter = commandFlags.string("filter", "", "Filter to use with the request");
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope = new ScopeFlags(false);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parse(arguments, own.and(client.flags()).and(scope.tenants()), terminal) == null) {
+        if (CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.tenants()), terminal) == null) {
             return 1;
         }
         GoRegexp expected;
@@ -146,6 +147,6 @@ public final class MembersCommand implements Command {
             Usage: praetor members [options]
 
               Lists the cluster members known to the agent, with their addresses and status.\
-            """, client.flags(), own.and(scope.tenants()));
+            """, client.flags(), commandFlags.and(scope.tenants()));
     }
 }

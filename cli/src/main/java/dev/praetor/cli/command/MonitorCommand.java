@@ -16,15 +16,15 @@ import java.util.concurrent.CompletableFuture;
 /** {@code monitor}: streams the agent's logs until the command is interrupted or the agent stops. */
 public final class MonitorCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
+    private final FlagSet commandFlags = new FlagSet();
     private final Setting<String> level =
-            own.string("log-level", "INFO", "Minimum log level to stream: trace, debug, info, warn or err.");
-    private final Setting<Boolean> json = own.bool("log-json", "Prints each log line as a JSON object.");
+            commandFlags.string("log-level", "INFO", "Minimum log level to stream: trace, debug, info, warn or err.");
+    private final Setting<Boolean> json = commandFlags.bool("log-json", "Prints each log line as a JSON object.");
     private final ClientFlags client = new ClientFlags();
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parse(arguments, own.and(client.flags()), terminal) == null) {
+        if (CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal) == null) {
             return 1;
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
@@ -68,6 +68,6 @@ public final class MonitorCommand implements Command {
 
               Streams the agent's logs until you press Ctrl-C. The log level can be more
               verbose than the one in the agent's configuration.\
-            """, client.flags(), own);
+            """, client.flags(), commandFlags);
     }
 }

@@ -18,13 +18,13 @@ public final class RenewedSession implements AutoCloseable {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private final ConsulClient agent;
-    private final UnaryOperator<Target> place;
+    private final UnaryOperator<Target> scope;
     private final String id;
     private final Thread renewal;
 
-    private RenewedSession(ConsulClient agent, UnaryOperator<Target> place, String id) {
+    private RenewedSession(ConsulClient agent, UnaryOperator<Target> scope, String id) {
         this.agent = agent;
-        this.place = place;
+        this.scope = scope;
         this.id = id;
         renewal = Thread.ofVirtual().name("session-renewal").start(this::renew);
     }
@@ -32,12 +32,12 @@ public final class RenewedSession implements AutoCloseable {
     /**
      * Creates a session tied to the agent's node.
      *
-     * @param place adds the datacenter and tenant to a request
+     * @param scope adds the datacenter and tenant to a request
      * @param behavior the session's invalidation behavior; empty for the default
      */
-    public static RenewedSession create(ConsulClient agent, UnaryOperator<Target> place, String name, String behavior)
+    public static RenewedSession create(ConsulClient agent, UnaryOperator<Target> scope, String name, String behavior)
             throws ClientException {
-        return create(agent, place, name, behavior, "");
+        return create(agent, scope, name, behavior, "");
     }
 
     /**
@@ -45,15 +45,15 @@ public final class RenewedSession implements AutoCloseable {
      * only its TTL can invalidate it.
      */
     public static RenewedSession createAt(
-            ConsulClient agent, UnaryOperator<Target> place, String node, String name, String behavior)
+            ConsulClient agent, UnaryOperator<Target> scope, String node, String name, String behavior)
             throws ClientException {
         StringBuilder fields = new StringBuilder(",\"Checks\":[],\"NodeChecks\":[],\"Node\":");
         JsonText.quote(fields, node);
-        return create(agent, place, name, behavior, fields.toString());
+        return create(agent, scope, name, behavior, fields.toString());
     }
 
     private static RenewedSession create(
-            ConsulClient agent, UnaryOperator<Target> place, String name, String behavior, String fields)
+            ConsulClient agent, UnaryOperator<Target> scope, String name, String behavior, String fields)
             throws ClientException {
         StringBuilder body = new StringBuilder("{\"Name\":");
         JsonText.quote(body, name);
@@ -63,9 +63,9 @@ public final class RenewedSession implements AutoCloseable {
             body.append(",\"Behavior\":\"").append(behavior).append('"');
         }
         AgentResponse response = agent.put(
-                place.apply(new Target("/v1/session/create")),
+                scope.apply(new Target("/v1/session/create")),
                 body.append('}').toString().getBytes(StandardCharsets.UTF_8));
-        return new RenewedSession(agent, place, Fields.text(Fields.object(response.json()), "ID"));
+        return new RenewedSession(agent, scope, Fields.text(Fields.object(response.json()), "ID"));
     }
 
     public String id() {
@@ -97,7 +97,7 @@ public final class RenewedSession implements AutoCloseable {
     }
 
     private AgentResponse send(String action) throws ClientException {
-        return agent.put(place.apply(new Target("/v1/session/" + action + "/" + id)), new byte[0]);
+        return agent.put(scope.apply(new Target("/v1/session/" + action + "/" + id)), new byte[0]);
     }
 
     /** Destroys the session, which releases or deletes the keys that it holds. */

@@ -25,13 +25,14 @@ import org.jspecify.annotations.Nullable;
 /** {@code rtt}: estimates the round-trip time between two nodes from their network coordinates. */
 public final class RttCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> wan = own.bool("wan", "Uses coordinates from the WAN pool instead of the LAN pool.");
+    private final FlagSet commandFlags = new FlagSet();
+    private final Setting<Boolean> wan =
+            commandFlags.bool("wan", "Uses coordinates from the WAN pool instead of the LAN pool.");
     private final ClientFlags client = new ClientFlags();
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> nodes = CommandSetup.parse(arguments, own.and(client.flags()), terminal);
+        List<String> nodes = CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal);
         if (nodes == null) {
             return 1;
         }
@@ -161,6 +162,6 @@ public final class RttCommand implements Command {
               To compare servers in different datacenters, use -wan and NODE.DATACENTER:
 
                   $ praetor rtt -wan server-1.dc1 server-1.dc2\
-            """, client.flags(), own);
+            """, client.flags(), commandFlags);
     }
 }

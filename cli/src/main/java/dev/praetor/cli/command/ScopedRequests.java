@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScopedRequests {
 
-    private final FlagSet own;
+    private final FlagSet commandFlags;
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope;
     private final FlagSet tenants;
@@ -26,11 +26,11 @@ public final class ScopedRequests {
     /**
      * Declares the flags.
      *
-     * @param own the command's own flags
+     * @param commandFlags the command's own flags
      * @param tenants 0 for no tenancy flags, 1 for {@code -partition}, 2 for {@code -partition} and {@code -namespace}
      */
-    public ScopedRequests(FlagSet own, int tenants) {
-        this.own = own;
+    public ScopedRequests(FlagSet commandFlags, int tenants) {
+        this.commandFlags = commandFlags;
         this.scope = new ScopeFlags(tenants == 2);
         this.tenants = tenants == 0 ? new FlagSet() : scope.tenants();
     }
@@ -74,7 +74,7 @@ public final class ScopedRequests {
     }
 
     private FlagSet all() {
-        return own.and(client.flags()).and(scope.servers()).and(tenants);
+        return commandFlags.and(client.flags()).and(scope.servers()).and(tenants);
     }
 
     /** Builds a request that honors {@code -stale}. */
@@ -99,6 +99,6 @@ public final class ScopedRequests {
 
     /** Builds the command's help text. */
     public String help(String prose) {
-        return Help.of(prose, client.flags().and(scope.servers()), own.and(tenants));
+        return Help.of(prose, client.flags().and(scope.servers()), commandFlags.and(tenants));
     }
 }

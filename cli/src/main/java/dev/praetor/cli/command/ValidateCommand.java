@@ -19,20 +19,20 @@ import java.util.Map;
 /** {@code validate}: loads configuration files as the agent does and reports errors. */
 public final class ValidateCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> format = own.string(
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> format = flags.string(
             "config-format",
             "",
             "Config files are in this format irrespective of their extension. Must be 'hcl' or 'json'");
-    private final Setting<Boolean> quiet = own.bool("quiet", "When given, a successful run will produce no output.");
+    private final Setting<Boolean> quiet = flags.bool("quiet", "When given, a successful run will produce no output.");
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> paths;
         try {
-            paths = own.parse(arguments);
+            paths = flags.parse(arguments);
         } catch (FlagException e) {
-            e.print(own, terminal.error());
+            e.print(flags, terminal.error());
             terminal.error().println(e.getMessage());
             return 1;
         }
@@ -81,6 +81,6 @@ public final class ValidateCommand implements Command {
               because a partial configuration is rarely valid on its own.
 
               Exits with 0 if the configuration is valid, and with 1 otherwise.\
-            """, new FlagSet(), own);
+            """, new FlagSet(), flags);
     }
 }

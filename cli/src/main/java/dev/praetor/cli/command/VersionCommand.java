@@ -13,12 +13,12 @@ import java.util.List;
 /** {@code version}: the first line names the compatible Consul release, which tools parse; Praetor's own version follows. */
 public final class VersionCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> format = own.string("format", "pretty", "Output format {pretty|json}");
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> format = flags.string("format", "pretty", "Output format {pretty|json}");
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parse(arguments, own, terminal) == null) {
+        if (CommandSetup.parse(arguments, flags, terminal) == null) {
             return 1;
         }
         return switch (format.get()) {
@@ -65,6 +65,6 @@ public final class VersionCommand implements Command {
             Usage: praetor version [options]
 
               Prints the compatible Consul version, then Praetor's version and commit.\
-            """, new FlagSet(), own);
+            """, new FlagSet(), flags);
     }
 }

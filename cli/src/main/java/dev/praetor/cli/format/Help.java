@@ -12,11 +12,11 @@ public final class Help {
      *
      * @param prose starts with the usage line and has no trailing newline
      * @param client the flags for the "HTTP API Options" section
-     * @param own the flags for the "Command Options" section
+     * @param flags the flags for the "Command Options" section
      */
-    public static String of(String prose, FlagSet client, FlagSet own) {
+    public static String of(String prose, FlagSet client, FlagSet flags) {
         String clientText = client.help();
-        String ownText = own.help();
+        String ownText = flags.help();
         StringBuilder out = new StringBuilder(prose).append('\n');
         if (!clientText.isEmpty()) {
             out.append("\nHTTP API Options\n").append(clientText);

@@ -48,13 +48,13 @@ public final class CommandProcess {
     }
 
     private static ProcessStreams streams(Terminal terminal, Input input) throws IOException {
-        boolean own = input instanceof Input.Own;
+        boolean inheritsInput = input instanceof Input.Own;
         byte[] given = input instanceof Input.Given(byte[] bytes) ? bytes : new byte[0];
         if (terminal.isProcess()) {
-            return new ProcessStreams.Inherited(own, given);
+            return new ProcessStreams.Inherited(inheritsInput, given);
         }
         return new ProcessStreams.Piped(
-                own ? terminal.in().readAllBytes() : given, to(terminal.out()), to(terminal.error()));
+                inheritsInput ? terminal.in().readAllBytes() : given, to(terminal.out()), to(terminal.error()));
     }
 
     private static ProcessStreams.Printed to(PrintStream stream) {

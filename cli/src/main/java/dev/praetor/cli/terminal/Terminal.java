@@ -22,7 +22,7 @@ public record Terminal(InputStream in, PrintStream out, PrintStream error, Map<S
         return out instanceof EscapingStream screen ? screen.raw() : out;
     }
 
-    /** A name for a list. On a terminal, a name with control characters is quoted, so that a newline or tab in it cannot pass for another row or column. */
+    /** Formats a name for a listing. On a terminal, a name with control characters is quoted, so that a newline or tab in it cannot be mistaken for another row or column. */
     public String listed(String name) {
         return out instanceof EscapingStream && name.chars().anyMatch(EscapingStream::isControl)
                 ? GoQuote.quote(name)

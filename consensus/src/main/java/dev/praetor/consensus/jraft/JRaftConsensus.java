@@ -165,9 +165,9 @@ public final class JRaftConsensus implements Consensus {
         }
         try {
             Identities.verify(settings, log, cluster, members(), fatal);
-        } catch (ConsensusStartException refused) {
+        } catch (ConsensusStartException rejected) {
             close();
-            throw refused;
+            throw rejected;
         }
         PrivateFiles.restrictTree(directory);
         nextSnapshot = scheduleSnapshot();
@@ -206,10 +206,10 @@ public final class JRaftConsensus implements Consensus {
         try {
             Recovery.run(given, opened, state, stateFile);
             LostTerm.restore(given, opened, meta);
-        } catch (ConsensusStartException refused) {
+        } catch (ConsensusStartException rejected) {
             opened.shutdown();
             events.shutdown();
-            throw refused;
+            throw rejected;
         }
         return opened;
     }
@@ -217,10 +217,10 @@ public final class JRaftConsensus implements Consensus {
     private ClusterIdentity openIdentity(FatalErrorHandler fatal) {
         try {
             return Identities.open(settings, log, fatal);
-        } catch (ConsensusStartException refused) {
+        } catch (ConsensusStartException rejected) {
             log.shutdown();
             events.shutdown();
-            throw refused;
+            throw rejected;
         }
     }
 

@@ -122,8 +122,8 @@ final class Membership {
     private static Reply<Void> start(Supplier<Reply<Void>> change) {
         try {
             return change.get();
-        } catch (RuntimeException broken) {
-            return Reply.failed(broken);
+        } catch (RuntimeException e) {
+            return Reply.failed(e);
         }
     }
 

@@ -120,8 +120,8 @@ final class PeersFile {
             }
             check(members);
             return members;
-        } catch (JsonSyntaxException wrong) {
-            throw new ConsensusStartException("recovery failed to parse peers.json: " + wrong.located(), wrong);
+        } catch (JsonSyntaxException e) {
+            throw new ConsensusStartException("recovery failed to parse peers.json: " + e.located(), e);
         }
     }
 

@@ -27,20 +27,20 @@ final class ProposalClosure implements Closure {
     }
 
     void applied(Submission.Applied submission) {
-        response(submission);
+        complete(submission);
     }
 
     /** Called when the last chunk of a command is in the log but earlier chunks are missing. */
     void incomplete() {
-        response(new Submission.NotAccepted("the leader's term changed"));
+        complete(new Submission.NotAccepted("the leader's term changed"));
     }
 
     @Override
     public void run(Status status) {
-        response(Statuses.submission(status));
+        complete(Statuses.submission(status));
     }
 
-    private void response(Submission submission) {
+    private void complete(Submission submission) {
         if (responded.compareAndSet(false, true)) {
             inFlight.decrementAndGet();
             proposal.response(submission);

@@ -125,9 +125,9 @@ final class RaftStateMachine extends StateMachineAdapter {
                 appliedIndex = index;
                 entries.next();
             }
-        } catch (RuntimeException | Error broken) {
-            fail("cannot apply entry " + index + " of the Raft log: " + broken.getMessage(), broken);
-            entries.setErrorAndRollback(1, new Status(RaftError.ESTATEMACHINE, "entry %d: %s", index, broken));
+        } catch (RuntimeException | Error e) {
+            fail("cannot apply entry " + index + " of the Raft log: " + e.getMessage(), e);
+            entries.setErrorAndRollback(1, new Status(RaftError.ESTATEMACHINE, "entry %d: %s", index, e));
         }
         publish(changes);
         for (Completion completion : completions) {

@@ -75,8 +75,8 @@ final class ReadRounds {
     private Reply<Boolean> checkLeadership() {
         try {
             return leads.get();
-        } catch (RuntimeException broken) {
-            return Reply.failed(broken);
+        } catch (RuntimeException e) {
+            return Reply.failed(e);
         }
     }
 

@@ -179,9 +179,9 @@ public final class LocalConsensus implements Consensus {
                 followLeadership();
                 propose();
             } while (advance());
-        } catch (RuntimeException broken) {
+        } catch (RuntimeException e) {
             // The command may be half applied, and continuing would spread the corrupt state.
-            LOG.error("stopping this member: failed to apply a command", broken);
+            LOG.error("stopping this member: failed to apply a command", e);
             closed = true;
             cluster.leave(this);
             shutDown();
@@ -255,9 +255,9 @@ public final class LocalConsensus implements Consensus {
             for (LocalEntry entry : entries) {
                 apply(entry, changes, completions);
             }
-        } catch (RuntimeException broken) {
+        } catch (RuntimeException e) {
             completions.forEach(response -> response.proposal().response(new Submission.Unknown(SHUTDOWN)));
-            throw broken;
+            throw e;
         }
         publish(entries.getLast(), changes);
         inFlight.addAndGet(-completions.size());

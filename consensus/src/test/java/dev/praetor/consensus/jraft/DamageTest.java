@@ -153,8 +153,8 @@ class DamageTest {
             try (DurableNode node = new DurableNode(raft())) {
                 var keys = new ListEntries(Bytes.EMPTY).run(node.leading().snapshot());
                 assertThat(keys.value()).as(where).hasSize(300);
-            } catch (ConsensusStartException refused) {
-                assertThat(refused)
+            } catch (ConsensusStartException rejected) {
+                assertThat(rejected)
                         .as(where)
                         .hasMessageContaining(raft().resolve("log").toString());
             }

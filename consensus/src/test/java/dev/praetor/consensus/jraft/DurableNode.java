@@ -53,9 +53,9 @@ final class DurableNode implements AutoCloseable {
                         fatal.add(message);
                         handler.fatal(message, cause);
                     });
-        } catch (RuntimeException refused) {
+        } catch (RuntimeException rejected) {
             timers.close();
-            throw refused;
+            throw rejected;
         }
     }
 

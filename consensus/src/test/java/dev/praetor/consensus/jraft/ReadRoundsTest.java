@@ -68,7 +68,7 @@ final class ReadRoundsTest {
         }
     }
 
-    private void response(boolean leads) {
+    private void respond(boolean leads) {
         Round round = rounds.getLast();
         if (leads) {
             confirmedAt = round.began();
@@ -83,12 +83,12 @@ final class ReadRoundsTest {
         Read second = new Read();
         Read third = new Read();
         assertThat(rounds).hasSize(1);
-        response(true);
+        respond(true);
         loops.getFirst().runAll();
         assertThat(first.outcomes).containsExactly(Outcome.done());
         assertThat(second.outcomes).isEmpty();
         assertThat(rounds).hasSize(2);
-        response(true);
+        respond(true);
         loops.getFirst().runAll();
         assertThat(second.outcomes).containsExactly(Outcome.done());
         assertThat(third.outcomes).containsExactly(Outcome.done());
@@ -98,7 +98,7 @@ final class ReadRoundsTest {
     @Test
     void failsReadsWhenTheMemberDoesNotLead() {
         Read read = new Read();
-        response(false);
+        respond(false);
         loops.getFirst().runAll();
         assertThat(read.outcomes)
                 .singleElement()
@@ -114,8 +114,8 @@ final class ReadRoundsTest {
         };
         Read first = new Read();
         Read second = new Read();
-        response(true);
-        response(true);
+        respond(true);
+        respond(true);
         assertThat(first.outcomes).containsExactly(Outcome.done());
         assertThat(second.outcomes).containsExactly(Outcome.done());
     }
@@ -152,7 +152,7 @@ final class ReadRoundsTest {
                 }
                 case 2 -> {
                     if (responded < rounds.size()) {
-                        response(random.nextInt(4) > 0);
+                        respond(random.nextInt(4) > 0);
                     }
                 }
                 default -> loops.get(random.nextInt(loops.size())).runAll();

@@ -66,9 +66,9 @@ final class KeyringResponders {
             }
             try {
                 change.apply(keys, key(payload));
-            } catch (KeyringException | MsgpackException refused) {
-                core.log.error("serf: Failed to {}: {}", name, refused.getMessage());
-                reject(String.valueOf(refused.getMessage()), response);
+            } catch (KeyringException | MsgpackException rejected) {
+                core.log.error("serf: Failed to {}: {}", name, rejected.getMessage());
+                reject(String.valueOf(rejected.getMessage()), response);
                 return;
             }
             persist(keys, response);

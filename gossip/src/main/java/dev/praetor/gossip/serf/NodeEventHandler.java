@@ -31,9 +31,9 @@ final class NodeEventHandler {
         if (known == null) {
             known = newMember(node);
         } else {
-            boolean flaps = known.status() == MemberStatus.FAILED
+            boolean flapping = known.status() == MemberStatus.FAILED
                     && core.thread.nanoTime() - known.goneNanos < FLAP_TIMEOUT.toNanos();
-            if (flaps) {
+            if (flapping) {
                 core.metrics.flapped();
             }
             core.members.change(known, member(node, MemberStatus.ALIVE));
@@ -44,9 +44,9 @@ final class NodeEventHandler {
 
     private KnownMember newMember(Node node) {
         RecentIntents.Intent intent = recent.of(node.name());
-        boolean leaves = intent != null && intent.leaves();
+        boolean leaving = intent != null && intent.leaves();
         KnownMember known = new KnownMember(
-                member(node, leaves ? MemberStatus.LEAVING : MemberStatus.ALIVE), intent == null ? 0 : intent.time());
+                member(node, leaving ? MemberStatus.LEAVING : MemberStatus.ALIVE), intent == null ? 0 : intent.time());
         core.members.add(known);
         return known;
     }

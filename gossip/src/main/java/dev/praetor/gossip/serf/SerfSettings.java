@@ -42,9 +42,9 @@ public record SerfSettings(
                 name, tags, tuning, SerfTimings.DEFAULT, logger, false, false, null, null, AdmissionRule.ALL);
     }
 
-    public SerfSettings withConflictResolution(boolean changed) {
+    public SerfSettings withConflictResolution(boolean enabled) {
         return new SerfSettings(
-                name, tags, tuning, timings, logger, changed, rejoinAfterLeave, snapshot, keyringFile, rule);
+                name, tags, tuning, timings, logger, enabled, rejoinAfterLeave, snapshot, keyringFile, rule);
     }
 
     public SerfSettings withSnapshot(@Nullable Path file, boolean rejoin) {

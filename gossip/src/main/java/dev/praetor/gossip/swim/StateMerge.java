@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StateMerge {
 
-    private static final int BYTES = 6;
+    private static final int VERSION_BYTES = 6;
 
     /** The handlers for individual messages. */
     record Rules(AliveRule alive, SuspectRule suspect, DeadRule dead) {}
@@ -56,7 +56,7 @@ final class StateMerge {
     String merge(PushPull remote, @Nullable InetSocketAddress dialed) {
         String rejection = versions.rejection(remote.nodes());
         if (rejection == null && remote.join()) {
-            rejection = unmergeable(remote.nodes());
+            rejection = mergeRejection(remote.nodes());
         }
         if (rejection != null) {
             return rejection;
@@ -68,7 +68,7 @@ final class StateMerge {
         return null;
     }
 
-    private @Nullable String unmergeable(List<NodeState> remote) {
+    private @Nullable String mergeRejection(List<NodeState> remote) {
         List<Node> nodes = new ArrayList<>(remote.size());
         for (NodeState state : remote) {
             InetAddress host = Addresses.address(state.addr());
@@ -82,7 +82,7 @@ final class StateMerge {
                     new InetSocketAddress(host, state.port()),
                     meta == null ? new byte[0] : meta.array(),
                     state(state),
-                    NodeRecord.versions(sixBytes(state.vsn()))));
+                    NodeRecord.versions(versionsOrZeros(state.vsn()))));
         }
         return context.delegate.rejectMerge(nodes);
     }
@@ -96,8 +96,8 @@ final class StateMerge {
         };
     }
 
-    private static Bytes sixBytes(@Nullable Bytes versions) {
-        return versions == null || versions.length() < BYTES ? Bytes.wrap(new byte[BYTES]) : versions;
+    private static Bytes versionsOrZeros(@Nullable Bytes versions) {
+        return versions == null || versions.length() < VERSION_BYTES ? Bytes.wrap(new byte[VERSION_BYTES]) : versions;
     }
 
     private void merge(NodeState node, @Nullable InetSocketAddress dialed) {

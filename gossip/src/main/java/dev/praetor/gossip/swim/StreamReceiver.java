@@ -38,7 +38,7 @@ final class StreamReceiver {
 
     private void handle(Transport.IncomingStream stream, Message message) {
         switch (message) {
-            case Ping ping -> response(stream, ping);
+            case Ping ping -> respond(stream, ping);
             case PushPull remote -> onThread(stream, () -> exchanges.response(stream, remote));
             case UserMessage user -> {
                 stream.close();
@@ -61,7 +61,7 @@ final class StreamReceiver {
         });
     }
 
-    private void response(Transport.IncomingStream stream, Ping ping) {
+    private void respond(Transport.IncomingStream stream, Ping ping) {
         if (!ping.node().isEmpty() && !context.isSelf(ping.node())) {
             context.log.warn("Got ping for unexpected node " + ping.node() + " " + PoolLog.from(stream.from()));
             stream.close();

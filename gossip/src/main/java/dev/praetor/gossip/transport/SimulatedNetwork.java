@@ -58,7 +58,7 @@ public final class SimulatedNetwork {
     private final Map<Link, Boolean> cuts = new HashMap<>();
     private Conditions conditions = Conditions.GOOD;
     private long nanos;
-    private long numbers;
+    private long nextEventNumber;
     private long packets;
     private @Nullable SimulatedHost lastActive;
 
@@ -98,8 +98,8 @@ public final class SimulatedNetwork {
     }
 
     /** Sets the conditions for subsequent traffic. */
-    public void conditions(Conditions changed) {
-        conditions = changed;
+    public void conditions(Conditions newConditions) {
+        conditions = newConditions;
     }
 
     Conditions conditions() {
@@ -155,7 +155,7 @@ public final class SimulatedNetwork {
     }
 
     Event schedule(Duration delay, Runnable action) {
-        Event event = new Event(nanos + Math.max(0, delay.toNanos()), numbers++, action);
+        Event event = new Event(nanos + Math.max(0, delay.toNanos()), nextEventNumber++, action);
         events.add(event);
         return event;
     }

@@ -101,7 +101,7 @@ final class MemberlistTest {
         }
     }
 
-    /** wire-gossip.md 6.11. */
+    /** Covers wire-gossip.md 6.11. */
     @Test
     void stoppedNodeOfThreeIsDeadAfterFiveSeconds() {
         List<Member> members = pool(3);
@@ -171,7 +171,7 @@ final class MemberlistTest {
                 .isEqualTo(2);
     }
 
-    /** wire-gossip.md 4.3. */
+    /** Covers wire-gossip.md 4.3. */
     @Test
     void liveNodesNameCannotBeClaimed() {
         List<Member> members = pool(2);
@@ -202,7 +202,7 @@ final class MemberlistTest {
         }
     }
 
-    /** wire-gossip.md 4.6 and 11.9. */
+    /** Covers wire-gossip.md 4.6 and 11.9. */
     @Test
     void restartedNodeRefutesStaleState() {
         List<Member> members = pool(3);
@@ -311,7 +311,7 @@ final class MemberlistTest {
         assertThat(members.getFirst().delegate.events).endsWith("left n4 DEAD", "joined n4");
     }
 
-    /** wire-gossip.md section 9. */
+    /** Covers wire-gossip.md section 9. */
     @Test
     void keysChangeWhileThePoolRuns() throws Exception {
         Bytes old = Bytes.of("0123456789abcdef");
@@ -348,7 +348,7 @@ final class MemberlistTest {
                         + " configured");
     }
 
-    /** wire-gossip.md 11.14. */
+    /** Covers wire-gossip.md 11.14. */
     @Test
     void encryptionIsRolledOutStepByStep() throws Exception {
         Keyring keyring = new Keyring(Bytes.of("0123456789abcdef"), List.of());
@@ -369,7 +369,7 @@ final class MemberlistTest {
                 .withSecurity(new MemberlistSettings.Security(incoming, outgoing, AllowedNetworks.ALL));
     }
 
-    /** wire-gossip.md 4.13. */
+    /** Covers wire-gossip.md 4.13. */
     @Test
     void incompatibleProtocolsDoNotMerge() {
         Member first = new Member("n1", 1, null);
@@ -485,7 +485,7 @@ final class MemberlistTest {
         return message;
     }
 
-    /** wire-gossip.md 5.8. */
+    /** Covers wire-gossip.md 5.8. */
     @Test
     void closesPushPullsOverTheLimit() {
         Member first = new Member("n1", 1, null);

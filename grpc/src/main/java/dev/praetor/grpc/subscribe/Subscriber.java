@@ -56,7 +56,7 @@ final class Subscriber implements HeldPermissions.EndListener {
 
     /**
      * Sends the changes since the last call. They wait in the connection, where they count toward the client's memory limit. Resets the stream of a client that is
-     * too far behind. Only on the event loop.
+     * too far behind. Must be called on the event loop.
      */
     void deliver() {
         Step last = sent;

@@ -18,7 +18,7 @@ final class PublishedJarsTest {
         return from.getProtectionDomain().getCodeSource().getLocation().toURI().getPath();
     }
 
-    private static void holds(String jar, String entry) throws IOException {
+    private static void assertContains(String jar, String entry) throws IOException {
         try (JarFile file = new JarFile(jar)) {
             assertThat(file.getEntry(entry)).as(jar).isNotNull();
             assertThat(file.getEntry("META-INF/LICENSE")).as(jar).isNotNull();
@@ -35,9 +35,9 @@ final class PublishedJarsTest {
     void includeSourcesJavadocAndLicense(Class<?> published) throws IOException, URISyntaxException {
         String name = published.getName().replace('.', '/');
         String jar = jar(published);
-        holds(jar, name + ".class");
-        holds(jar.replace(".jar", "-sources.jar"), name + ".java");
+        assertContains(jar, name + ".class");
+        assertContains(jar.replace(".jar", "-sources.jar"), name + ".java");
         // Modules are named after their package.
-        holds(jar.replace(".jar", "-javadoc.jar"), published.getPackageName() + "/" + name + ".html");
+        assertContains(jar.replace(".jar", "-javadoc.jar"), published.getPackageName() + "/" + name + ".html");
     }
 }

@@ -84,14 +84,14 @@ final class ClientGrpcTest {
         return client.services().register(service.id(name).port(server.port()));
     }
 
-    private static Set<String> answering(Channel channel) {
+    private static Set<String> respondingInstances(Channel channel) {
         return Stream.generate(() -> GrpcEcho.who(channel)).limit(6).collect(Collectors.toSet());
     }
 
     private void awaitAnswersOf(String... names) {
         await().atMost(PATIENCE)
                 .ignoreExceptions()
-                .until(() -> answering(channel).equals(Set.of(names)));
+                .until(() -> respondingInstances(channel).equals(Set.of(names)));
     }
 
     private void awaitUnavailable(String message) {

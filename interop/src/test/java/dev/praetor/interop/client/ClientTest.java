@@ -9,7 +9,7 @@ import java.util.List;
 final class ClientTest extends ClientContract {
 
     @Override
-    TestAgent launch(Path folder, List<String> flags) {
-        return TestAgent.launch(Executable.path(), folder, flags);
+    TestAgent launch(Path directory, List<String> flags) {
+        return TestAgent.launch(Executable.path(), directory, flags);
     }
 }

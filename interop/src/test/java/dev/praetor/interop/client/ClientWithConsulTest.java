@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 final class ClientWithConsulTest extends ClientContract {
 
     @Override
-    TestAgent launch(Path folder, List<String> flags) {
-        return TestAgent.launch(RealConsul.needed().executable(), folder, flags);
+    TestAgent launch(Path directory, List<String> flags) {
+        return TestAgent.launch(RealConsul.needed().executable(), directory, flags);
     }
 }

@@ -34,10 +34,10 @@ import org.awaitility.core.ConditionTimeoutException;
 final class DatacentersRun {
 
     private static final int SERVERS = 3;
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** How long replication may take to catch up after the link is healed. */
-    private static final Duration COPY_LIMIT = Duration.ofMinutes(1);
+    private static final Duration REPLICATION_TIMEOUT = Duration.ofMinutes(1);
 
     private static final int MAX_ELECTIONS = 4;
 
@@ -50,7 +50,7 @@ final class DatacentersRun {
     private final Duration time;
     private final SplittableRandom random;
     private final long seed;
-    private final long began = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private final List<String> violations = new ArrayList<>();
 
     /**
@@ -84,13 +84,13 @@ final class DatacentersRun {
             Cluster secondary = sites.secondary();
             try (Workload one = Workload.start(primary, new ClientRoute(secondary, "dc1"), PAUSE, random.split());
                     Workload two = Workload.start(secondary, new ClientRoute(primary, "dc2"), PAUSE, random.split())) {
-                List<Site> turns = Arrays.asList(new Site("dc1", primary, one), new Site("dc2", secondary, two));
-                Collections.rotate(turns, random.nextInt(2));
-                long faults = System.nanoTime();
+                List<Site> order = Arrays.asList(new Site("dc1", primary, one), new Site("dc2", secondary, two));
+                Collections.rotate(order, random.nextInt(2));
+                long faultStartNanos = System.nanoTime();
                 do {
-                    cutAndHeal(sites, turns.getFirst(), turns.getLast());
-                    Collections.reverse(turns);
-                } while (System.nanoTime() - faults < time.toNanos());
+                    cutAndHeal(sites, order.getFirst(), order.getLast());
+                    Collections.reverse(order);
+                } while (System.nanoTime() - faultStartNanos < time.toNanos());
                 one.stop();
                 two.stop();
                 Result result = new Result(List.of(one.evaluate(), two.evaluate()), violations, sites.lost());
@@ -101,35 +101,37 @@ final class DatacentersRun {
     }
 
     /**
-     * @param struck the datacenter whose leader is also killed
+     * @param faulted the datacenter whose leader is also killed
      */
-    private void cutAndHeal(TwoDatacenters sites, Site struck, Site spared) throws IOException {
-        List<ClientRoute> ways =
+    private void cutAndHeal(TwoDatacenters sites, Site faulted, Site healthy) throws IOException {
+        List<ClientRoute> routes =
                 List.of(ClientRoute.straight(sites.primary()), ClientRoute.straight(sites.secondary()));
-        try (SharedWork shared = SharedWork.start(ways, random.split())) {
-            awaitWrites(struck, spared);
-            StableLeader calm = StableLeader.now(spared.cluster(), spared.workload());
+        try (SharedWork shared = SharedWork.start(routes, random.split())) {
+            awaitWrites(faulted, healthy);
+            StableLeader stableLeader = StableLeader.now(healthy.cluster(), healthy.workload());
             sites.cut();
             print("the line is cut");
-            awaitWrites(struck, spared);
-            Nemesis kill = Nemeses.fitting(struck.cluster()).stream()
+            awaitWrites(faulted, healthy);
+            Nemesis kill = Nemeses.fitting(faulted.cluster()).stream()
                     .filter(nemesis -> nemesis.name().equals("kill leader"))
                     .findFirst()
                     .orElseThrow();
-            kill.strike(struck.cluster(), new FaultContext(random.split(), what -> print(struck.name() + ": " + what)));
-            print(struck.name() + ": writes everywhere after "
-                    + struck.cluster().awaitWritable(LIMIT).toMillis() + " ms");
-            sites.awaitPartitioned(LIMIT);
+            kill.strike(
+                    faulted.cluster(),
+                    new FaultContext(random.split(), message -> print(faulted.name() + ": " + message)));
+            print(faulted.name() + ": writes everywhere after "
+                    + faulted.cluster().awaitWritable(TIMEOUT).toMillis() + " ms");
+            sites.awaitPartitioned(TIMEOUT);
             print("every server has noticed that the line is cut");
-            awaitWrites(struck, spared);
+            awaitWrites(faulted, healthy);
             sites.heal();
             print("the line is whole");
             shared.stop();
             SharedObjects originals = awaitReplicas(sites);
             violations.addAll(shared.violations(originals));
-            sites.awaitReconnected(LIMIT);
+            sites.awaitReconnected(TIMEOUT);
             print("every server reaches the other datacenter; written for both: " + shared.tally());
-            calm.violation().ifPresent(violations::add);
+            stableLeader.violation().ifPresent(violations::add);
         }
     }
 
@@ -137,7 +139,7 @@ final class DatacentersRun {
         for (Site site : sites) {
             long before = site.workload().tally().of("Append answered");
             Awaitility.await("a datacenter serves its own clients")
-                    .atMost(LIMIT)
+                    .atMost(TIMEOUT)
                     .until(() -> site.workload().tally().of("Append answered") >= before + WRITES);
         }
     }
@@ -163,7 +165,7 @@ final class DatacentersRun {
     private SharedObjects awaitReplicasOfOneLeader(TwoDatacenters sites) {
         AtomicReference<SharedObjects> originals = new AtomicReference<>();
         Awaitility.await("the copies are equal to their originals")
-                .atMost(COPY_LIMIT)
+                .atMost(REPLICATION_TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> {
                     assertThat(SharedObjects.listed(sites.secondary()))
@@ -175,8 +177,8 @@ final class DatacentersRun {
         return originals.get();
     }
 
-    private void print(String what) {
-        System.err.printf(Locale.ROOT, "%7.2f s  %s%n", (System.nanoTime() - began) / 1e9, what);
+    private void print(String message) {
+        System.err.printf(Locale.ROOT, "%7.2f s  %s%n", (System.nanoTime() - startNanos) / 1e9, message);
     }
 
     private void report(Result result) {

@@ -25,7 +25,7 @@ final class FakeInstance implements Closeable {
     FakeInstance() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), BACKLOG);
         server.setExecutor(threads);
-        server.createContext("/", this::response);
+        server.createContext("/", this::respond);
         server.start();
     }
 
@@ -44,7 +44,7 @@ final class FakeInstance implements Closeable {
         server.stop(0);
     }
 
-    private void response(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         if (hanging) {
             awaitClose();
         }

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The data of every release opens: the data directories of a server and of a client agent, and a snapshot. Each fixture also holds the last responses of
+ * Tests that data from every release still loads: the data directories of a server and of a client agent, and a snapshot. Each fixture also holds the last responses of
  * that release. {@code first} is commit 8fc7e26; {@code second} is commit 68434f4, with ACLs enabled.
  */
 @Tag("slow")

@@ -73,7 +73,7 @@ final class Watcher implements AutoCloseable {
                 seen = new Seen(index.getAsLong(), response.body().strip());
             }
             return answered;
-        } catch (IOException noAnswer) {
+        } catch (IOException e) {
             return false;
         }
     }

@@ -88,7 +88,7 @@ public final class UserEventEncoding {
      *
      * @throws MsgpackException if the input is malformed
      */
-    public static UserEvent decode(byte[] form) {
-        return MsgpackReader.decode(form, UserEventCodec.INSTANCE).at(0);
+    public static UserEvent decode(byte[] encoded) {
+        return MsgpackReader.decode(encoded, UserEventCodec.INSTANCE).at(0);
     }
 }

@@ -69,7 +69,7 @@ final class RegexpBounds {
     }
 
     /**
-     * Returns the number of states that repetitions and named classes add to those that the text shows, with case folding converted to states.
+     * Returns the number of states that repetitions and named classes add beyond the expression's literal size, with case folding converted to states.
      *
      * @throws GoParseException when the expression exceeds a bound
      */

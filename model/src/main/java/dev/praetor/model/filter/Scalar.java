@@ -24,8 +24,8 @@ public abstract sealed class Scalar<V> extends Shape<V> permits StringShape, Boo
     final Predicate<@Nullable V> equalTo(Expression.Match match) {
         try {
             return equalTo(match.value());
-        } catch (GoParseException unspelled) {
-            throw match.invalidValue(String.valueOf(unspelled.getMessage()));
+        } catch (GoParseException e) {
+            throw match.invalidValue(String.valueOf(e.getMessage()));
         }
     }
 

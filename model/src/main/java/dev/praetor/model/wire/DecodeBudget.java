@@ -6,7 +6,7 @@ import dev.praetor.base.memory.MemoryLimitException;
 import java.util.function.LongConsumer;
 
 /**
- * Bounds the memory that decoding one message may allocate. The length of a message is no such bound: one byte of msgpack can stand for a struct with
+ * Bounds the memory that decoding one message may allocate. Limiting the message length is not enough: one byte of msgpack can stand for a struct with
  * dozens of fields.
  *
  * <p>Readers charge an estimate before they allocate. The estimate also covers the copies that handling a request makes, such as encoding it again with all

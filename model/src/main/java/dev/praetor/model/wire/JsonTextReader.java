@@ -105,9 +105,9 @@ final class JsonTextReader implements JsonReader {
         int end;
         try {
             end = JsonScanner.endOfValue(input, 0);
-        } catch (JsonException wrong) {
-            boolean cutOff = "EOF".equals(wrong.getMessage()) || "unexpected EOF".equals(wrong.getMessage());
-            throw cutOff ? new JsonException("unexpected end of JSON input") : wrong;
+        } catch (JsonException e) {
+            boolean cutOff = "EOF".equals(e.getMessage()) || "unexpected EOF".equals(e.getMessage());
+            throw cutOff ? new JsonException("unexpected end of JSON input") : e;
         }
         for (int at = end; at < input.length; at++) {
             if (" \t\r\n".indexOf(input[at]) < 0) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** wire-gossip.md rows 1.7 and 9.1. */
+/** Covers wire-gossip.md rows 1.7 and 9.1. */
 class UserEventEncodingTest {
 
     private static final int[] ALPHABET = {'a', 'Z', '9', ' ', '/', 0, 0xe9, 0x20ac, 0x1f600};
@@ -24,13 +24,13 @@ class UserEventEncodingTest {
     void writesKeysInOrderWithShortStringsAndBinary() {
         UserEvent event = new UserEvent(ID, "deploy", Bytes.of("v2"), "n", "s", "t", 1, 7);
 
-        byte[] form = UserEventEncoding.encode(event);
+        byte[] encoded = UserEventEncoding.encode(event);
 
-        assertThat(HexFormat.of().formatHex(form))
+        assertThat(HexFormat.of().formatHex(encoded))
                 .isEqualTo("87" + text("ID") + "d924" + hex(ID) + text("n") + text("deploy") + text("nf") + text("n")
                         + text("p") + "c402" + hex("v2") + text("sf") + text("s") + text("tf") + text("t") + text("v")
                         + "01");
-        assertThat(UserEventEncoding.decode(form)).isEqualTo(event.at(0));
+        assertThat(UserEventEncoding.decode(encoded)).isEqualTo(event.at(0));
     }
 
     @Test
@@ -68,15 +68,15 @@ class UserEventEncodingTest {
     void survivesMutatedInput(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 20_000; round++) {
-            byte[] form = UserEventEncoding.encode(event(random));
+            byte[] encoded = UserEventEncoding.encode(event(random));
             for (int change = random.nextInt(4); change >= 0; change--) {
-                form[random.nextInt(form.length)] = (byte) random.nextInt();
+                encoded[random.nextInt(encoded.length)] = (byte) random.nextInt();
             }
-            byte[] cut = random.nextInt(4) == 0 ? Arrays.copyOf(form, random.nextInt(form.length)) : form;
+            byte[] cut = random.nextInt(4) == 0 ? Arrays.copyOf(encoded, random.nextInt(encoded.length)) : encoded;
             try {
                 assertThat(UserEventEncoding.decode(cut)).isNotNull();
-            } catch (MsgpackException refused) {
-                assertThat(refused.getMessage())
+            } catch (MsgpackException rejected) {
+                assertThat(rejected.getMessage())
                         .as("seed %d round %d", seed, round)
                         .isNotEmpty();
             }

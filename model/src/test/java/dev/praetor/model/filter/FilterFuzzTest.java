@@ -105,8 +105,8 @@ class FilterFuzzTest {
         try {
             Filter<NodeService> filter = Filter.compile(text, NodeServiceSelectors.ALL);
             assertThat(filter.test(NaiveFilter.service(new Random(1)))).isIn(true, false);
-        } catch (FilterException refused) {
-            assertThat(refused.getMessage()).as(where).isNotEmpty();
+        } catch (FilterException rejected) {
+            assertThat(rejected.getMessage()).as(where).isNotEmpty();
         }
     }
 

@@ -32,8 +32,8 @@ class CodecFuzzTest {
             try {
                 RegisterRequest request = JsonReader.decode(mutated, RegisterRequestCodec.INSTANCE, JsonMode.STRICT);
                 assertThat(request).as("seed %d round %d", seed, round).isNotNull();
-            } catch (JsonException refused) {
-                assertThat(refused.getMessage())
+            } catch (JsonException rejected) {
+                assertThat(rejected.getMessage())
                         .as("seed %d round %d", seed, round)
                         .isNotEmpty();
             }
@@ -85,16 +85,18 @@ class CodecFuzzTest {
         MsgpackReader reader = new MsgpackReader(input);
         try {
             reader.skip();
-        } catch (MsgpackException refused) {
-            assertThat(refused).hasMessage("unexpected EOF");
+        } catch (MsgpackException rejected) {
+            assertThat(rejected).hasMessage("unexpected EOF");
         }
     }
 
     private static void survives(byte[] input, Codec<?> codec, long seed, int round) {
         try {
             MsgpackReader.decode(input, codec);
-        } catch (MsgpackException refused) {
-            assertThat(refused.getMessage()).as("seed %d round %d", seed, round).isNotEmpty();
+        } catch (MsgpackException rejected) {
+            assertThat(rejected.getMessage())
+                    .as("seed %d round %d", seed, round)
+                    .isNotEmpty();
         }
     }
 

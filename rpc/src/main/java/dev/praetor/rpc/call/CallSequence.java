@@ -207,7 +207,7 @@ final class CallSequence {
         executing = reply;
         reply.whenDone(outcome -> {
             if (loop.inEventLoop()) {
-                response(mine, header, outcome);
+                respond(mine, header, outcome);
             } else {
                 respondLater(mine, header, outcome);
             }
@@ -217,13 +217,13 @@ final class CallSequence {
     /** Never throws, because it runs on the thread that completed the reply. */
     private void respondLater(int call, RequestHeader header, Outcome<byte[]> outcome) {
         try {
-            loop.execute(() -> response(call, header, outcome));
+            loop.execute(() -> respond(call, header, outcome));
         } catch (RejectedExecutionException ended) {
             // The event loop has shut down, so the connection is closed.
         }
     }
 
-    private void response(int call, RequestHeader header, Outcome<byte[]> outcome) {
+    private void respond(int call, RequestHeader header, Outcome<byte[]> outcome) {
         if (closed || call != number || executing == null) {
             return;
         }

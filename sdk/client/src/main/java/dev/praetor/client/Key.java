@@ -110,10 +110,10 @@ public final class Key<T> {
     public T decode(byte[] stored) {
         try {
             return read.apply(stored);
-        } catch (JsonException wrong) {
-            throw new UnreadableException(name + ": " + wrong.getMessage());
-        } catch (RuntimeException wrong) {
-            throw new UnreadableException(name + ": " + wrong);
+        } catch (JsonException e) {
+            throw new UnreadableException(name + ": " + e.getMessage());
+        } catch (RuntimeException e) {
+            throw new UnreadableException(name + ": " + e);
         }
     }
 

@@ -202,7 +202,7 @@ public interface PraetorClient extends AutoCloseable {
     PraetorClient datacenter(String name);
 
     /**
-     * Returns a view of this client whose reads, watches and balancers any server may answer. This spreads the load and
+     * Returns a view of this client whose reads, watches and balancers any server may serve. This spreads the load and
      * works without a leader, but results may be out of date.
      *
      * {@snippet lang = java :

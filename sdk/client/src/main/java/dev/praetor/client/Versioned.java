@@ -5,7 +5,7 @@ package dev.praetor.client;
  *
  * {@snippet lang = java :
  * Versioned<Integer> seen = client.keys().read(visits).orElseThrow();
- * boolean written = client.keys().replace(seen, seen.value() + 1); // false: somebody wrote in between
+ * boolean written = client.keys().replace(seen, seen.value() + 1); // false: the key has changed
  * }
  *
  * @param <T> the value type

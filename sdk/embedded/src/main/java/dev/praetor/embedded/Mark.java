@@ -36,8 +36,8 @@ final class Mark {
             }
             new RestoreProposals(leader, leader.leadership().term())
                     .restore(UUID.randomUUID().toString(), new ByteArrayInputStream(written));
-        } catch (IOException hindered) {
-            throw new IllegalStateException(hindered.getMessage(), hindered);
+        } catch (IOException e) {
+            throw new IllegalStateException(e.getMessage(), e);
         }
     }
 }

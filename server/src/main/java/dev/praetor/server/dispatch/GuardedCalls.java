@@ -42,8 +42,8 @@ public final class GuardedCalls {
     public Permissions initialPermissions(String token) {
         try {
             return tokens.of(token);
-        } catch (RpcException refused) {
-            throw prepared.getAsBoolean() ? refused : new TryAgainException(String.valueOf(refused.getMessage()));
+        } catch (RpcException rejected) {
+            throw prepared.getAsBoolean() ? rejected : new TryAgainException(String.valueOf(rejected.getMessage()));
         }
     }
 
@@ -58,8 +58,8 @@ public final class GuardedCalls {
         Permissions permissions;
         try {
             permissions = initialPermissions(token);
-        } catch (RpcException refused) {
-            return Reply.failed(refused);
+        } catch (RpcException rejected) {
+            return Reply.failed(rejected);
         }
         return call(service, request, permissions);
     }
@@ -80,8 +80,8 @@ public final class GuardedCalls {
     static <Q, R> Reply<RpcResponse<R>> call(ServiceMethod<Q, R> service, Q request, Permissions permissions) {
         try {
             return service.call(request, permissions);
-        } catch (RpcException refused) {
-            return Reply.failed(refused);
+        } catch (RpcException rejected) {
+            return Reply.failed(rejected);
         }
     }
 

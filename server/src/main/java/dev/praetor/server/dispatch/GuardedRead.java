@@ -38,8 +38,8 @@ final class GuardedRead<Q, R> implements Guarded {
         Permissions first;
         try {
             first = calls.initialPermissions(token);
-        } catch (RpcException refused) {
-            return Reply.failed(refused);
+        } catch (RpcException rejected) {
+            return Reply.failed(rejected);
         }
         calls.add(this);
         read(first);
@@ -86,8 +86,8 @@ final class GuardedRead<Q, R> implements Guarded {
             Permissions now;
             try {
                 now = calls.permissions(token);
-            } catch (RpcException refused) {
-                end(new Outcome.Failure<>(refused));
+            } catch (RpcException rejected) {
+                end(new Outcome.Failure<>(rejected));
                 return;
             }
             if (!isSame(now, with)) {
@@ -127,10 +127,10 @@ final class GuardedRead<Q, R> implements Guarded {
         Permissions now;
         try {
             now = calls.permissions(token);
-        } catch (RpcException refused) {
+        } catch (RpcException rejected) {
             if (take(with)) {
                 inFlight.cancel();
-                end(new Outcome.Failure<>(refused));
+                end(new Outcome.Failure<>(rejected));
             }
             return;
         }

@@ -46,8 +46,8 @@ public final class HeldPermissions implements Guarded, AutoCloseable {
             if (calls.permissions(token).authorizer().equals(permissions.authorizer())) {
                 return;
             }
-        } catch (RpcException refused) {
-            rejection = refused;
+        } catch (RpcException rejected) {
+            rejection = rejected;
         } catch (TryAgainException unknown) {
             // The token left the cache. The stream starts over, which resolves it again.
         }

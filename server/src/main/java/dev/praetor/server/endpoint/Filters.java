@@ -44,8 +44,8 @@ public final class Filters {
     public static <T> Filter<T> expression(QueryOptions options, Selectors<T> selectors) {
         try {
             return Filter.compile(options.filter(), selectors);
-        } catch (FilterException refused) {
-            throw new RpcException(FilterException.PREFIX + refused.getMessage());
+        } catch (FilterException rejected) {
+            throw new RpcException(FilterException.PREFIX + rejected.getMessage());
         }
     }
 

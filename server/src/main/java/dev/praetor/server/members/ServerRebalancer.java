@@ -23,7 +23,7 @@ public final class ServerRebalancer implements AutoCloseable {
 
     private static final Duration PERIOD = Duration.ofMinutes(2);
     private static final Duration JITTER = Duration.ofMinutes(1);
-    private static final Duration PING = Duration.ofSeconds(10);
+    private static final Duration PING_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * The retry delay when no server responds, so that a network outage of seconds does not separate datacenters for
@@ -96,13 +96,14 @@ public final class ServerRebalancer implements AutoCloseable {
             return;
         }
         ServerAddress candidate = candidates.next();
-        client.call(candidate, StatusMethods.PING, Nothing.INSTANCE, PING).whenDone(outcome -> {
-            if (outcome instanceof Outcome.Success<Nothing>) {
-                servers.prefer(candidate);
-            } else {
-                tryNext(servers, candidates, round);
-            }
-        });
+        client.call(candidate, StatusMethods.PING, Nothing.INSTANCE, PING_TIMEOUT)
+                .whenDone(outcome -> {
+                    if (outcome instanceof Outcome.Success<Nothing>) {
+                        servers.prefer(candidate);
+                    } else {
+                        tryNext(servers, candidates, round);
+                    }
+                });
     }
 
     @Override

@@ -94,7 +94,7 @@ public final class ServerClient {
 
     private static RuntimeException failure(Method<?, ?> method, Throwable cause, boolean repeatable) {
         return switch (cause) {
-            case RemoteException refused -> remoteError(method, String.valueOf(refused.getMessage()));
+            case RemoteException rejected -> remoteError(method, String.valueOf(rejected.getMessage()));
             case CallFailedException failed
             when !failed.sent() -> new TryAgainException(CONNECTING + failed.getMessage());
             case CallFailedException failed when repeatable -> new TryAgainException(CALLING + failed.getMessage());

@@ -20,8 +20,8 @@ public record GuardedSnapshots(SnapshotService service, TokenResolver tokens) im
     public Reply<SavedSnapshot> save(SnapshotRequest request) {
         try {
             require(request);
-        } catch (RpcException refused) {
-            return Reply.failed(refused);
+        } catch (RpcException rejected) {
+            return Reply.failed(rejected);
         }
         return service.save(request);
     }
@@ -30,9 +30,9 @@ public record GuardedSnapshots(SnapshotService service, TokenResolver tokens) im
     public Reply<Restored> restore(SnapshotRequest request, InputStream archive) {
         try {
             require(request);
-        } catch (RpcException refused) {
+        } catch (RpcException rejected) {
             close(archive);
-            return Reply.failed(refused);
+            return Reply.failed(rejected);
         }
         return service.restore(request, archive);
     }

@@ -48,9 +48,9 @@ final class IncomingSnapshot implements AutoCloseable {
             }
             require(contents, problem, settings);
             return new IncomingSnapshot(file);
-        } catch (IOException | RuntimeException refused) {
+        } catch (IOException | RuntimeException rejected) {
             Files.deleteIfExists(file);
-            throw refused;
+            throw rejected;
         }
     }
 

@@ -162,9 +162,9 @@ public final class LocalSnapshots implements SnapshotService {
             try (IncomingSnapshot incoming = IncomingSnapshot.receive(archive, settings)) {
                 propose(incoming, term);
             }
-        } catch (IOException | RuntimeException refused) {
-            LOG.atError().addKeyValue("error", refused.getMessage()).log("snapshot was not restored");
-            reply.fail(new RpcException(String.valueOf(refused.getMessage())));
+        } catch (IOException | RuntimeException rejected) {
+            LOG.atError().addKeyValue("error", rejected.getMessage()).log("snapshot was not restored");
+            reply.fail(new RpcException(String.valueOf(rejected.getMessage())));
             return;
         }
         LOG.info("restored snapshot");
@@ -176,8 +176,8 @@ public final class LocalSnapshots implements SnapshotService {
         String id = UUID.randomUUID().toString();
         try {
             incoming.read(state -> new RestoreProposals(consensus, term).restore(id, state));
-        } catch (IOException hindered) {
-            throw new IOException(RAFT_ERROR + hindered.getMessage(), hindered);
+        } catch (IOException e) {
+            throw new IOException(RAFT_ERROR + e.getMessage(), e);
         }
     }
 }

@@ -39,8 +39,8 @@ public final class SnapshotClient implements SnapshotService {
     private <T> Reply<T> onServer(Function<ServerAddress, Reply<T>> action) {
         try {
             return action.apply(destination.server());
-        } catch (RpcException nobody) {
-            return Reply.failed(nobody);
+        } catch (RpcException e) {
+            return Reply.failed(e);
         }
     }
 }

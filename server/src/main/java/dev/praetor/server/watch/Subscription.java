@@ -274,12 +274,12 @@ final class Subscription<T> {
             return;
         }
         @Unsigned long index = now.found().index();
-        response(take(waiter -> waiter.exceededBy(index)));
+        respond(take(waiter -> waiter.exceededBy(index)));
     }
 
     /** Responds to the matching waiters with the current result. Runs on the engine's executor. */
     void release(Predicate<Waiter<?, ?>> condition) {
-        response(take(condition));
+        respond(take(condition));
     }
 
     private List<Waiter<?, ?>> take(Predicate<Waiter<?, ?>> condition) {
@@ -300,7 +300,7 @@ final class Subscription<T> {
     }
 
     /** Consistent reads share a single leadership check. */
-    private void response(List<Waiter<?, ?>> waiters) {
+    private void respond(List<Waiter<?, ?>> waiters) {
         List<Waiter<?, ?>> consistent = new ArrayList<>(0);
         for (Waiter<?, ?> waiter : waiters) {
             if (waiter.consistent()) {

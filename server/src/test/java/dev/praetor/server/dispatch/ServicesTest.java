@@ -27,7 +27,7 @@ import dev.praetor.server.auth.Permissions;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** wire-rpc.md section 3. */
+/** Covers wire-rpc.md section 3. */
 class ServicesTest {
 
     private final Services services = Services.builder()

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** semantics.md sections 2 and 3, through the router. */
+/** Tests sessions and locks through the router (semantics.md sections 2 and 3). */
 class SessionServiceTest {
 
     private final TestServer server = new TestServer();
@@ -41,7 +41,7 @@ class SessionServiceTest {
         return new SessionRequest("", "create", session, TestServer.NO_TOKEN);
     }
 
-    private String created(SessionBuilder session) {
+    private String createSession(SessionBuilder session) {
         return server.call(SessionMethods.APPLY, create(session.build()));
     }
 
@@ -67,8 +67,8 @@ class SessionServiceTest {
 
     @Test
     void newSessionHasAUniqueIdAndTheDefaultBehavior() {
-        String first = created(session());
-        String second = created(session());
+        String first = createSession(session());
+        String second = createSession(session());
         assertThat(first).hasSize(36).isNotEqualTo(second);
         assertThat(info(first).sessions()).singleElement().satisfies(found -> {
             assertThat(found.behavior()).isEqualTo("release");
@@ -93,7 +93,7 @@ class SessionServiceTest {
     @ParameterizedTest
     @ValueSource(strings = {"10s", "24h", "0s", "", "15.0s"})
     void storesValidTtlsAsWritten(String ttl) { // row 3.2
-        assertThat(info(created(session().ttl(ttl))).sessions())
+        assertThat(info(createSession(session().ttl(ttl))).sessions())
                 .singleElement()
                 .satisfies(found -> assertThat(found.ttl()).isEqualTo(ttl));
     }
@@ -118,7 +118,7 @@ class SessionServiceTest {
 
     @Test
     void expiresAtExactlyTwiceTheTtl() { // row 3.2
-        String id = created(session().ttl("10s"));
+        String id = createSession(session().ttl("10s"));
         server.pass(Duration.ofSeconds(20).minusMillis(1));
         assertThat(exists(id)).isTrue();
         server.pass(Duration.ofMillis(1));
@@ -127,7 +127,7 @@ class SessionServiceTest {
 
     @Test
     void renewalResetsTheTtlWithoutChangingTheIndex() { // rows 3.2, 3.5
-        String id = created(session().ttl("10s"));
+        String id = createSession(session().ttl("10s"));
         long index = info(id).meta().index();
         for (int round = 0; round < 5; round++) {
             server.pass(Duration.ofSeconds(19));
@@ -141,7 +141,7 @@ class SessionServiceTest {
 
     @Test
     void sessionWithoutTtlNeverExpires() { // row 3.2
-        String id = created(session().ttl("0s"));
+        String id = createSession(session().ttl("0s"));
         server.pass(Duration.ofHours(50));
         assertThat(exists(id)).isTrue();
         assertThat(renew(id)).isTrue();
@@ -149,7 +149,7 @@ class SessionServiceTest {
 
     @Test
     void lateTimerLeavesTimeToRenew() { // ARCHITECTURE.md section 3
-        String id = created(session().ttl("10s"));
+        String id = createSession(session().ttl("10s"));
         server.clock.advance(Duration.ofMinutes(5));
         server.pass(Duration.ZERO);
         assertThat(exists(id)).isTrue();
@@ -162,7 +162,7 @@ class SessionServiceTest {
 
     @Test
     void lateTimerExpiresAnUnrenewedSession() {
-        String id = created(session().ttl("10s"));
+        String id = createSession(session().ttl("10s"));
         server.clock.advance(Duration.ofMinutes(5));
         server.pass(Duration.ofSeconds(3));
         assertThat(exists(id)).isFalse();
@@ -170,7 +170,7 @@ class SessionServiceTest {
 
     @Test
     void expiryWakesBlockingQueries() { // row 3.4
-        String id = created(session().ttl("10s"));
+        String id = createSession(session().ttl("10s"));
         QueryOptions blocking = TestServer.blocking(info(id).meta().index());
         TestServer.Call<IndexedSessions> call =
                 server.start(SessionMethods.GET, new SessionSpecificRequest("", id, "", blocking));
@@ -180,8 +180,8 @@ class SessionServiceTest {
 
     @Test
     void sessionInvalidationStartsTheLockDelay() { // rows 2.6, 2.9
-        String holder = created(session());
-        String other = created(session());
+        String holder = createSession(session());
+        String other = createSession(session());
         assertThat(server.key("lock", "leader", "1", holder)).isTrue();
         destroy(holder);
         assertThat(server.key("lock", "leader", "2", other)).isFalse();
@@ -194,8 +194,8 @@ class SessionServiceTest {
 
     @Test
     void aReleasedLockIsNotDelayed() { // row 2.9
-        String holder = created(session());
-        String other = created(session());
+        String holder = createSession(session());
+        String other = createSession(session());
         server.key("lock", "leader", "1", holder);
         assertThat(server.key("unlock", "leader", "1", holder)).isTrue();
         destroy(holder);
@@ -204,9 +204,9 @@ class SessionServiceTest {
 
     @Test
     void lockDelayIsClampedBetweenZeroAndAMinute() { // row 2.9
-        String holder = created(session().lockDelay(Duration.ofHours(2)));
-        String none = created(session().lockDelay(Duration.ofSeconds(-5)));
-        String other = created(session());
+        String holder = createSession(session().lockDelay(Duration.ofHours(2)));
+        String none = createSession(session().lockDelay(Duration.ofSeconds(-5)));
+        String other = createSession(session());
         server.key("lock", "long", "1", holder);
         server.key("lock", "none", "1", none);
         destroy(holder);
@@ -219,19 +219,19 @@ class SessionServiceTest {
     }
 
     @Test
-    void settlesChecksAsAnAgentDoes() { // row 3.1
-        assertThat(settled(List.of("serfHealth"), List.of("serfHealth"))).isEqualTo("null [serfHealth]");
-        assertThat(settled(List.of("serfHealth"), List.of())).isEqualTo("null []");
-        assertThat(settled(List.of(), List.of("serfHealth"))).isEqualTo("null []");
-        assertThat(settled(List.of("mem"), List.of("serfHealth"))).isEqualTo("[mem] [serfHealth]");
-        assertThat(settled(List.of("mem"), List.of())).isEqualTo("null []");
-        assertThat(settled(List.of("serfHealth"), List.of("mem", "disk"))).isEqualTo("null [mem, disk]");
-        assertThat(settled(List.of("mem"), List.of("disk"))).isEqualTo("[mem] [disk]");
+    void normalizesChecksLikeAnAgent() { // row 3.1
+        assertThat(normalized(List.of("serfHealth"), List.of("serfHealth"))).isEqualTo("null [serfHealth]");
+        assertThat(normalized(List.of("serfHealth"), List.of())).isEqualTo("null []");
+        assertThat(normalized(List.of(), List.of("serfHealth"))).isEqualTo("null []");
+        assertThat(normalized(List.of("mem"), List.of("serfHealth"))).isEqualTo("[mem] [serfHealth]");
+        assertThat(normalized(List.of("mem"), List.of())).isEqualTo("null []");
+        assertThat(normalized(List.of("serfHealth"), List.of("mem", "disk"))).isEqualTo("null [mem, disk]");
+        assertThat(normalized(List.of("mem"), List.of("disk"))).isEqualTo("[mem] [disk]");
     }
 
-    private static String settled(List<String> checks, List<String> nodeChecks) {
-        Session settled = SessionRules.normalizeChecks(
+    private static String normalized(List<String> checks, List<String> nodeChecks) {
+        Session normalized = SessionRules.normalizeChecks(
                 new SessionBuilder().checks(checks).nodeChecks(nodeChecks).build());
-        return settled.checks() + " " + settled.nodeChecks();
+        return normalized.checks() + " " + normalized.nodeChecks();
     }
 }

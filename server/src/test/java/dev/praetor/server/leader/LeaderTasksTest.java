@@ -21,7 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 2.10, 4.8, 4.9. */
+/** Covers semantics.md 2.10, 4.8, 4.9. */
 class LeaderTasksTest {
 
     private final TestServer server = new TestServer();

@@ -7,7 +7,7 @@ import dev.praetor.model.request.QueryOptionsBuilder;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 1.2 and 1.7. */
+/** Covers semantics.md 1.2 and 1.7. */
 class CallTimesTest {
 
     private final CallTimes times = new CallTimes(

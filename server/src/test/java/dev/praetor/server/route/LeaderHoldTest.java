@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 1.1 and 1.2. */
+/** Covers semantics.md 1.1 and 1.2. */
 class LeaderHoldTest {
 
     private static final Leadership NONE = new Leadership(0, "", false);

@@ -65,7 +65,7 @@ class MsgpackRouterTest {
 
     @Test
     void passesFailureAsMessage() {
-        Router router = new MsgpackRouter(answering(Reply.failed(new RpcException("No cluster leader"))));
+        Router router = new MsgpackRouter(respondingWith(Reply.failed(new RpcException("No cluster leader"))));
         assertThat(failure(router.call(KvMethods.APPLY, KVSRequestCodec.ZERO, CALLER)))
                 .isInstanceOf(RpcException.class)
                 .hasMessage("No cluster leader");
@@ -73,7 +73,8 @@ class MsgpackRouterTest {
 
     @Test
     void roundTripsEmptyResponse() {
-        Router router = new MsgpackRouter(answering(Reply.of(new RpcResponse<>(Nothing.INSTANCE, Encodings.NONE))));
+        Router router =
+                new MsgpackRouter(respondingWith(Reply.of(new RpcResponse<>(Nothing.INSTANCE, Encodings.NONE))));
         Reply<RpcResponse<Nothing>> reply = router.call(
                 CatalogMethods.DEREGISTER,
                 CatalogMethods.DEREGISTER.requestCodec().zero(),
@@ -84,13 +85,13 @@ class MsgpackRouterTest {
     @Test
     void propagatesCancellation() {
         AtomicBoolean cancelled = new AtomicBoolean();
-        Router router = new MsgpackRouter(answering(new PendingReply<>(() -> cancelled.set(true))));
+        Router router = new MsgpackRouter(respondingWith(new PendingReply<>(() -> cancelled.set(true))));
         router.call(KvMethods.APPLY, KVSRequestCodec.ZERO, CALLER).cancel();
         assertThat(cancelled).isTrue();
     }
 
     /** Returns a router that gives the same reply to every call. */
-    private static Router answering(Reply<?> reply) {
+    private static Router respondingWith(Reply<?> reply) {
         return new Router() {
             @Override
             @SuppressWarnings("unchecked") // each test supplies a reply that matches its method

@@ -8,7 +8,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** semantics.md 1.7. */
+/** Covers semantics.md 1.7. */
 class WaitTimeTest {
 
     @ParameterizedTest

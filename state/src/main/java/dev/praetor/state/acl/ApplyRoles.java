@@ -29,11 +29,11 @@ public final class ApplyRoles implements CommandHandler<ACLRoleBatchSetRequest> 
         if (!allowMissingLinks) {
             Links.requirePolicies(transaction, role.policies());
         }
-        ACLRole present = transaction.table(AclTables.ROLES).rows().get(AclTables.key(role.id()));
+        ACLRole existing = transaction.table(AclTables.ROLES).rows().get(AclTables.key(role.id()));
         transaction.put(
                 AclTables.ROLES,
                 ACLRoleBuilder.from(role)
-                        .raftIndex(RowIndexes.of(present == null ? null : present.raftIndex(), transaction))
+                        .raftIndex(RowIndexes.of(existing == null ? null : existing.raftIndex(), transaction))
                         .build());
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * a changed version shares all but the changed paths (V. Leis, A. Kemper, T. Neumann, "The Adaptive Radix Tree", ICDE
  * 2013; path copying instead of in-place updates).
  *
- * <p>Any thread may hold and read it for as long as it likes. Versions are made by {@link #edit()}. Branches have
+ * <p>Any thread may hold and read it indefinitely. New versions are created by {@link #edit()}. Branches have
  * room for 4, 16, 48 or 256 children and change size with hysteresis; chains of single children are compressed into
  * prefixes, and a subtree of one entry is its leaf.
  */

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md section 12. */
+/** Covers semantics.md section 12. */
 class ConfigEntryCommandTest {
 
     private final Machine machine = new Machine();

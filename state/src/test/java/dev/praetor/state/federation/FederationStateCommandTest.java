@@ -12,7 +12,7 @@ import dev.praetor.state.modules.MessageType;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 13.4. */
+/** Covers semantics.md 13.4. */
 class FederationStateCommandTest {
 
     private final Machine machine = new Machine();

@@ -15,7 +15,7 @@ import dev.praetor.state.table.Scope;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md section 2. */
+/** Covers semantics.md section 2. */
 class KeyCommandTest {
 
     private final Machine machine = new Machine();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** semantics.md 4.7 and 12.10. */
+/** Covers semantics.md 4.7 and 12.10. */
 class VirtualIpsTest {
 
     private final Machine machine = new Machine();

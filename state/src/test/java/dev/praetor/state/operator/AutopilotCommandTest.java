@@ -17,7 +17,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** http-api.md rows 119 and 120. */
+/** Covers http-api.md rows 119 and 120. */
 class AutopilotCommandTest {
 
     private final StateMachine machine = new StateMachine();

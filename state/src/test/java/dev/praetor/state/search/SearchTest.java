@@ -227,8 +227,8 @@ class SearchTest {
             String text = Base64.getUrlEncoder().encodeToString(damaged);
             try {
                 assertThat(ScanRange.parse(text)).isNotNull();
-            } catch (IllegalArgumentException refused) {
-                assertThat(refused).hasMessageContaining(text);
+            } catch (IllegalArgumentException rejected) {
+                assertThat(rejected).hasMessageContaining(text);
             }
         }
         assertThatThrownBy(() -> ScanRange.parse("€")).isInstanceOf(IllegalArgumentException.class);

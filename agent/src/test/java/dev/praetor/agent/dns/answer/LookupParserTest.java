@@ -6,7 +6,7 @@ import dev.praetor.agent.dns.message.RecordTypes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 10.1 and 10.2. */
+/** Covers semantics.md 10.1 and 10.2. */
 final class LookupParserTest {
 
     private final LookupParser parser = new LookupParser("dc1");

@@ -6,7 +6,7 @@ import dev.praetor.agent.dns.message.DnsName;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** semantics.md 10.10. */
+/** Covers semantics.md 10.10. */
 final class ReverseAnswersTest {
 
     private static String address(String name) {

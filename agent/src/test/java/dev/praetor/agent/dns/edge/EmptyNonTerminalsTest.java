@@ -90,7 +90,7 @@ final class EmptyNonTerminalsTest {
                 .isFalse();
     }
 
-    /** The node's name stands for a service's address, and has only an IPv4 address. */
+    /** The service's address is a node name, and that node has only an IPv4 address. */
     @Test
     void aaaaQueryReturnsOnlyIpv6Addresses() throws Exception {
         dns.catalog.add("alias", dns.catalog.node("n1", "10.1.0.3"), "n1.node.consul", 81);

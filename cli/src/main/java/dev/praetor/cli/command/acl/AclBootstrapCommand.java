@@ -12,14 +12,14 @@ import java.util.Map;
 /** {@code acl bootstrap}: creates the initial management token. */
 public final class AclBootstrapCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final AclOutput output = new AclOutput(own);
-    private final AclCommandRunner steps = new AclCommandRunner(own, 0);
+    private final FlagSet flags = new FlagSet();
+    private final AclOutput output = new AclOutput(flags);
+    private final AclCommandRunner runner = new AclCommandRunner(flags, 0);
     private String secret = "";
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, rest -> read(rest, terminal), this::create);
+        return runner.run(arguments, terminal, rest -> read(rest, terminal), this::create);
     }
 
     private void read(List<String> arguments, Terminal terminal) throws AclFailure {
@@ -50,7 +50,7 @@ public final class AclBootstrapCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl bootstrap [options]
 
               Creates the cluster's initial management token, which has all permissions, and

@@ -28,12 +28,12 @@ public final class AclCommandRunner {
     private final ScopedRequests requests;
 
     /** For commands that accept {@code -namespace} and {@code -partition}. */
-    public AclCommandRunner(FlagSet own) {
-        this(own, 2);
+    public AclCommandRunner(FlagSet flags) {
+        this(flags, 2);
     }
 
-    AclCommandRunner(FlagSet own, int tenants) {
-        requests = new ScopedRequests(own, tenants);
+    AclCommandRunner(FlagSet flags, int tenants) {
+        requests = new ScopedRequests(flags, tenants);
     }
 
     /** Runs the steps and returns the exit code. */

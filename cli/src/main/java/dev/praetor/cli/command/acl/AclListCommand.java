@@ -38,20 +38,20 @@ public final class AclListCommand implements Command {
 
     private final Listed listed;
     private final AclView view;
-    private final FlagSet own = new FlagSet();
+    private final FlagSet flags = new FlagSet();
     private final AclOutput output;
-    private final AclCommandRunner steps;
+    private final AclCommandRunner runner;
 
     public AclListCommand(Listed listed, AclView view) {
         this.listed = listed;
         this.view = view;
-        output = new AclOutput(own, listed.metadata);
-        steps = new AclCommandRunner(own);
+        output = new AclOutput(flags, listed.metadata);
+        runner = new AclCommandRunner(flags);
     }
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, this::list);
+        return runner.run(arguments, terminal, this::list);
     }
 
     private void list(AclAgent agent) throws AclFailure {
@@ -61,7 +61,7 @@ public final class AclListCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("Usage: praetor acl " + listed.noun().replace(' ', '-') + " list [options]\n\n  Lists all "
+        return runner.help("Usage: praetor acl " + listed.noun().replace(' ', '-') + " list [options]\n\n  Lists all "
                 + listed.path.replace('-', ' ') + ".");
     }
 }

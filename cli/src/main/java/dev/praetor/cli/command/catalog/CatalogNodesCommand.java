@@ -19,25 +19,25 @@ public final class CatalogNodesCommand implements Command {
 
     private static final int SHORT_ID = 8;
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> detailed =
-            own.bool("detailed", "Output detailed information about the nodes including their addresses and metadata.");
-    private final Setting<String> filter = own.string("filter", "", "Filter to use with the request");
-    private final Setting<String> near = own.string(
+    private final FlagSet flags = new FlagSet();
+    private final Setting<Boolean> detailed = flags.bool(
+            "detailed", "Output detailed information about the nodes including their addresses and metadata.");
+    private final Setting<String> filter = flags.string("filter", "", "Filter to use with the request");
+    private final Setting<String> near = flags.string(
             "near",
             "",
             "Node name to sort the node list in ascending order based on estimated round-trip time from that node. "
                     + "Passing \"_agent\" will use this agent's node for sorting.");
-    private final Setting<Map<String, String>> nodeMeta = own.assignments(
+    private final Setting<Map<String, String>> nodeMeta = flags.assignments(
             "node-meta",
             "Metadata to filter nodes with the given `key=value` pairs. This flag may be specified multiple times to "
                     + "filter on multiple sources of metadata.");
-    private final Setting<String> service = own.string(
+    private final Setting<String> service = flags.string(
             "service",
             "",
             "Service `id or name` to filter nodes. Only nodes which are providing the given service will be "
                     + "returned.");
-    private final CatalogRequests requests = new CatalogRequests(own, 1);
+    private final CatalogRequests requests = new CatalogRequests(flags, 1);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

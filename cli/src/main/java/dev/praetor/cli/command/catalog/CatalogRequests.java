@@ -15,8 +15,8 @@ final class CatalogRequests {
     private final ScopedRequests requests;
 
     /** Takes the same parameters as {@link ScopedRequests}. */
-    CatalogRequests(FlagSet own, int tenants) {
-        this.requests = new ScopedRequests(own, tenants);
+    CatalogRequests(FlagSet flags, int tenants) {
+        this.requests = new ScopedRequests(flags, tenants);
     }
 
     /** Parses the command line and returns a client, or null after printing an error. */

@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 /** {@code catalog services}: lists the services of a datacenter or node, optionally with their tags. */
 public final class CatalogServicesCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
+    private final FlagSet flags = new FlagSet();
     private final Setting<String> node =
-            own.string("node", "", "Lists only the services on the node with this `id or name`.");
-    private final Setting<Map<String, String>> nodeMeta = own.assignments(
+            flags.string("node", "", "Lists only the services on the node with this `id or name`.");
+    private final Setting<Map<String, String>> nodeMeta = flags.assignments(
             "node-meta",
             "Lists only services on nodes with this `key=value` metadata. If repeated, nodes must match "
                     + "every pair.");
-    private final Setting<Boolean> tags = own.bool("tags", "Also prints each service's tags.");
-    private final CatalogRequests requests = new CatalogRequests(own, 2);
+    private final Setting<Boolean> tags = flags.bool("tags", "Also prints each service's tags.");
+    private final CatalogRequests requests = new CatalogRequests(flags, 2);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

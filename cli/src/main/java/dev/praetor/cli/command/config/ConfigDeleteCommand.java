@@ -15,16 +15,16 @@ import java.util.List;
 /** {@code config delete}: deletes a config entry. */
 public final class ConfigDeleteCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> kind = own.string("kind", "", "Kind of the config entry.");
-    private final Setting<String> name = own.string("name", "", "Name of the config entry.");
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> kind = flags.string("kind", "", "Kind of the config entry.");
+    private final Setting<String> name = flags.string("name", "", "Name of the config entry.");
     private final Setting<String> filename =
-            own.string("filename", "", "Config entry file to take the kind and name from.");
+            flags.string("filename", "", "Config entry file to take the kind and name from.");
     private final Setting<Boolean> cas =
-            own.bool("cas", "Deletes the entry only if its ModifyIndex equals -modify-index (check-and-set).");
+            flags.bool("cas", "Deletes the entry only if its ModifyIndex equals -modify-index (check-and-set).");
     private final Setting<Long> modifyIndex =
-            own.unsigned("modify-index", "Expected ModifyIndex of the entry. Requires -cas.");
-    private final ScopedRequests requests = new ScopedRequests(own, 2);
+            flags.unsigned("modify-index", "Expected ModifyIndex of the entry. Requires -cas.");
+    private final ScopedRequests requests = new ScopedRequests(flags, 2);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 /** {@code config list}: lists the config entries of a kind. */
 public final class ConfigListCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> kind = own.string("kind", "", "Kind of config entries to list.");
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> kind = flags.string("kind", "", "Kind of config entries to list.");
     private final Setting<String> filter =
-            own.string("filter", "", "Filter expression for the entries. Supported for service-defaults only.");
-    private final ScopedRequests requests = new ScopedRequests(own, 2);
+            flags.string("filter", "", "Filter expression for the entries. Supported for service-defaults only.");
+    private final ScopedRequests requests = new ScopedRequests(flags, 2);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -16,10 +16,10 @@ import java.util.List;
 /** {@code config read}: prints a config entry as JSON. */
 public final class ConfigReadCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> kind = own.string("kind", "", "Kind of the config entry.");
-    private final Setting<String> name = own.string("name", "", "Name of the config entry.");
-    private final ScopedRequests requests = new ScopedRequests(own, 2);
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> kind = flags.string("kind", "", "Kind of the config entry.");
+    private final Setting<String> name = flags.string("name", "", "Name of the config entry.");
+    private final ScopedRequests requests = new ScopedRequests(flags, 2);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -18,19 +18,19 @@ import org.jspecify.annotations.Nullable;
 /** {@code config write}: creates or replaces a config entry. */
 public final class ConfigWriteCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> cas = own.bool(
+    private final FlagSet flags = new FlagSet();
+    private final Setting<Boolean> cas = flags.bool(
             "cas",
             "Writes the entry only if its ModifyIndex equals -modify-index (check-and-set). With index 0,"
                     + " the entry must not exist yet.");
     private final Setting<Long> modifyIndex =
-            own.unsigned("modify-index", "Expected ModifyIndex of the entry, for -cas.");
-    private final Setting<Boolean> atomic = own.bool(
+            flags.unsigned("modify-index", "Expected ModifyIndex of the entry, for -cas.");
+    private final Setting<Boolean> atomic = flags.bool(
             "atomic", "Writes the entries of several files in one transaction, and validates only the result.");
-    private final Setting<Boolean> dryRun = own.bool(
+    private final Setting<Boolean> dryRun = flags.bool(
             "dry-run",
             "Validates the entries of one or more files and shows which proxies would change, without writing.");
-    private final ScopedRequests requests = new ScopedRequests(own, 2);
+    private final ScopedRequests requests = new ScopedRequests(flags, 2);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

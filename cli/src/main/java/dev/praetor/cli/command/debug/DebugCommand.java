@@ -30,20 +30,21 @@ public final class DebugCommand implements Command {
 
     private static final Duration MIN_DURATION = Duration.ofSeconds(10);
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> archive = own.bool(
+    private final FlagSet commandFlags = new FlagSet();
+    private final Setting<Boolean> archive = commandFlags.bool(
             "archive", true, "Compresses the capture into a .tar.gz archive. If false, leaves it as a directory.");
-    private final Setting<List<String>> captures = own.list(
+    private final Setting<List<String>> captures = commandFlags.list(
             "capture",
             "Data to capture: metrics, logs, pprof, host, agent or members. May be repeated. The default "
                     + "is all of them.");
     private final Setting<Duration> duration =
-            own.duration("duration", Duration.ofMinutes(5), "Total length of the capture.");
-    private final Setting<Duration> interval =
-            own.duration("interval", Duration.ofSeconds(30), "Time between samples of data such as heap profiles.");
-    private final Setting<String> output = own.string("output", "", "Path of the archive, without the extension.");
+            commandFlags.duration("duration", Duration.ofMinutes(5), "Total length of the capture.");
+    private final Setting<Duration> interval = commandFlags.duration(
+            "interval", Duration.ofSeconds(30), "Time between samples of data such as heap profiles.");
+    private final Setting<String> output =
+            commandFlags.string("output", "", "Path of the archive, without the extension.");
     private final Setting<String> since =
-            own.string("since", "", "Not supported. Consul delegates this flag to hcdiag.");
+            commandFlags.string("since", "", "Not supported. Consul delegates this flag to hcdiag.");
     private final ClientFlags client = new ClientFlags();
     private final CaptureClock pace;
 
@@ -58,7 +59,7 @@ public final class DebugCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest;
-        FlagSet flags = own.and(client.flags());
+        FlagSet flags = commandFlags.and(client.flags());
         try {
             rest = flags.parse(arguments);
         } catch (FlagException e) {
@@ -191,6 +192,6 @@ public final class DebugCommand implements Command {
 
               The agent redacts tokens, but the archive still reveals a lot about the
               cluster. Review it before you share it.\
-            """, client.flags(), own);
+            """, client.flags(), commandFlags);
     }
 }

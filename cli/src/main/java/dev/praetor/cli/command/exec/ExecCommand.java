@@ -36,25 +36,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExecCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final NodeFilter filter = new NodeFilter(own);
+    private final FlagSet commandFlags = new FlagSet();
+    private final NodeFilter filter = new NodeFilter(commandFlags);
     private final Setting<String> prefix =
-            own.string("prefix", "_rexec", "KV prefix under which the job and its results are stored.");
-    private final Setting<Boolean> shell = own.bool("shell", true, "Runs the command through a shell on each node.");
-    private final Setting<Duration> wait = own.duration(
+            commandFlags.string("prefix", "_rexec", "KV prefix under which the job and its results are stored.");
+    private final Setting<Boolean> shell =
+            commandFlags.bool("shell", true, "Runs the command through a shell on each node.");
+    private final Setting<Duration> wait = commandFlags.duration(
             "wait", Duration.ofSeconds(2), "Stops after this much time passes without a response from any node.");
-    private final Setting<Duration> replication = own.duration(
+    private final Setting<Duration> replication = commandFlags.duration(
             "wait-repl",
             Duration.ofMillis(200),
             "Time to wait for the job to replicate to all servers before firing the event.");
-    private final Setting<Boolean> verbose = own.bool("verbose", "Prints progress messages.");
+    private final Setting<Boolean> verbose = commandFlags.bool("verbose", "Prints progress messages.");
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope = new ScopeFlags(false);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest =
-                CommandSetup.parse(arguments, own.and(client.flags()).and(scope.servers()), terminal);
+                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.servers()), terminal);
         if (rest == null) {
             return 1;
         }
@@ -205,6 +206,6 @@ public final class ExecCommand implements Command {
               support remote execution yet.
 
                   $ praetor exec -service='^web$' uptime\
-            """, client.flags().and(scope.servers()), own);
+            """, client.flags().and(scope.servers()), commandFlags);
     }
 }

@@ -21,16 +21,16 @@ public final class IntentionCreateCommand implements Command {
     /** Part of the server's error for a destination whose intentions were written by name or as a config entry. */
     private static final String NO_IDS = "cannot use legacy intention API";
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> allow = own.bool("allow", "Allows the connection. This is the default.");
-    private final Setting<Boolean> deny = own.bool("deny", "Denies the connection.");
+    private final FlagSet flags = new FlagSet();
+    private final Setting<Boolean> allow = flags.bool("allow", "Allows the connection. This is the default.");
+    private final Setting<Boolean> deny = flags.bool("deny", "Denies the connection.");
     private final Setting<Boolean> file =
-            own.bool("file", "Treats the arguments as JSON files, each containing one intention.");
+            flags.bool("file", "Treats the arguments as JSON files, each containing one intention.");
     private final Setting<Boolean> replace =
-            own.bool("replace", "Replaces an existing intention with the same source and destination.");
+            flags.bool("replace", "Replaces an existing intention with the same source and destination.");
     private final Setting<Map<String, String>> meta =
-            own.assignments("meta", "Metadata for the intention as `key=value`. May be repeated.");
-    private final ScopedRequests requests = new ScopedRequests(own, 2);
+            flags.assignments("meta", "Metadata for the intention as `key=value`. May be repeated.");
+    private final ScopedRequests requests = new ScopedRequests(flags, 2);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
@@ -47,8 +47,8 @@ public final class IntentionCreateCommand implements Command {
             intentions = file.get()
                     ? IntentionInput.inFiles(rest, terminal.in())
                     : List.of(IntentionInput.between(rest, deny.get() ? Intention.DENY : Intention.ALLOW, meta.get()));
-        } catch (IOException wrong) {
-            terminal.error().println("Error: " + wrong.getMessage());
+        } catch (IOException failure) {
+            terminal.error().println("Error: " + failure.getMessage());
             return 1;
         }
         ConsulClient client = requests.connect(terminal);

@@ -20,12 +20,12 @@ public final class IntentionMatchCommand implements Command {
 
     private static final int WRONG_FLAG = 2;
 
-    private final FlagSet own = new FlagSet();
+    private final FlagSet flags = new FlagSet();
     private final Setting<Boolean> source =
-            own.bool("source", "Matches intentions that have the service as their source.");
-    private final Setting<Boolean> destination = own.bool(
+            flags.bool("source", "Matches intentions that have the service as their source.");
+    private final Setting<Boolean> destination = flags.bool(
             "destination", "Matches intentions that have the service as their destination. This is the default.");
-    private final ScopedRequests requests = new ScopedRequests(own, 2);
+    private final ScopedRequests requests = new ScopedRequests(flags, 2);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -12,17 +12,18 @@ import java.util.List;
 /** {@code kv delete}: deletes a key, or all keys under a prefix. */
 public final class KvDeleteCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> cas = own.bool(
+    private final FlagSet flags = new FlagSet();
+    private final Setting<Boolean> cas = flags.bool(
             "cas",
             "Perform a Check-And-Set operation. Specifying this value also requires the -modify-index flag to be set."
                     + " The default value is false.");
-    private final Setting<Long> modifyIndex = own.unsigned(
+    private final Setting<Long> modifyIndex = flags.unsigned(
             "modify-index",
             "Unsigned integer representing the ModifyIndex of the key. This is used in combination with the -cas"
                     + " flag.");
-    private final Setting<Boolean> recurse = own.bool("recurse", "Deletes all keys that start with the given prefix.");
-    private final KvRequests requests = new KvRequests(own);
+    private final Setting<Boolean> recurse =
+            flags.bool("recurse", "Deletes all keys that start with the given prefix.");
+    private final KvRequests requests = new KvRequests(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

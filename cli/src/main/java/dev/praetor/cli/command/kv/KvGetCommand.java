@@ -20,25 +20,26 @@ import org.jspecify.annotations.Nullable;
 /** {@code kv get}: reads a key, or all keys under a prefix, or their names. */
 public final class KvGetCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> base64 = own.bool("base64", "Base64 encode the value. The default value is false.");
-    private final Setting<Boolean> detailed = own.bool(
+    private final FlagSet flags = new FlagSet();
+    private final Setting<Boolean> base64 =
+            flags.bool("base64", "Base64 encode the value. The default value is false.");
+    private final Setting<Boolean> detailed = flags.bool(
             "detailed",
             "Provide additional metadata about the key in addition to the value such as the ModifyIndex and any flags"
                     + " that may have been set on the key. The default value is false.");
-    private final Setting<Boolean> keys = own.bool(
+    private final Setting<Boolean> keys = flags.bool(
             "keys",
             "List keys which start with the given prefix, but not their values. This is especially useful if you only"
                     + " need the key names themselves. This option is commonly combined with the -separator option. The"
                     + " default value is false.");
-    private final Setting<Boolean> recurse = own.bool(
+    private final Setting<Boolean> recurse = flags.bool(
             "recurse", "Recursively look at all keys prefixed with the given path. The default value is false.");
-    private final Setting<String> separator = own.string(
+    private final Setting<String> separator = flags.string(
             "separator",
             "/",
             "String to use as a separator between keys. The default value is \"/\", but this option is only taken into"
                     + " account when paired with the -keys flag.");
-    private final KvRequests requests = new KvRequests(own);
+    private final KvRequests requests = new KvRequests(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -23,9 +23,9 @@ public final class KvImportCommand implements Command {
 
     private record Value(String key, String flags, byte[] bytes) {}
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> prefix = own.string("prefix", "", "Prefix to add to every imported key.");
-    private final KvRequests requests = new KvRequests(own);
+    private final FlagSet commandFlags = new FlagSet();
+    private final Setting<String> prefix = commandFlags.string("prefix", "", "Prefix to add to every imported key.");
+    private final KvRequests requests = new KvRequests(commandFlags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -15,37 +15,37 @@ import java.util.List;
 /** {@code kv put}: writes a key, optionally with check-and-set or by acquiring or releasing a lock. */
 public final class KvPutCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> cas = own.bool(
+    private final FlagSet commandFlags = new FlagSet();
+    private final Setting<Boolean> cas = commandFlags.bool(
             "cas",
             "Perform a Check-And-Set operation. Specifying this value also requires the -modify-index flag to be set."
                     + " The default value is false.");
-    private final Setting<Long> flags = own.unsigned(
+    private final Setting<Long> flags = commandFlags.unsigned(
             "flags",
             "Unsigned integer value to assign to this key-value pair. This value is not read by Consul, so clients can"
                     + " use this value however makes sense for their use case. The default value is 0 (no flags).");
     private final Setting<Boolean> base64 =
-            own.bool("base64", "Treat the data as base 64 encoded. The default value is false.");
-    private final Setting<Long> modifyIndex = own.unsigned(
+            commandFlags.bool("base64", "Treat the data as base 64 encoded. The default value is false.");
+    private final Setting<Long> modifyIndex = commandFlags.unsigned(
             "modify-index",
             "Unsigned integer representing the ModifyIndex of the key. This is used in combination with the -cas"
                     + " flag.");
-    private final Setting<String> session = own.string(
+    private final Setting<String> session = commandFlags.string(
             "session",
             "",
             "User-defined identifer for this session as a string. This is commonly used with the -acquire and -release"
                 + " operations to build robust locking, but it can be set on any key. The default value is empty (no"
                 + " session).");
-    private final Setting<Boolean> acquire = own.bool(
+    private final Setting<Boolean> acquire = commandFlags.bool(
             "acquire",
             "Obtain a lock on the key. If the key does not exist, this operation will create the key and obtain the"
                 + " lock. The session must already exist and be specified via the -session flag. The default value is"
                 + " false.");
-    private final Setting<Boolean> release = own.bool(
+    private final Setting<Boolean> release = commandFlags.bool(
             "release",
             "Forfeit the lock on the key at the given path. This requires the -session flag to be set. The key must be"
                     + " held by the session in order to be unlocked. The default value is false.");
-    private final KvRequests requests = new KvRequests(own);
+    private final KvRequests requests = new KvRequests(commandFlags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

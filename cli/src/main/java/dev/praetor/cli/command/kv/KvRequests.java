@@ -19,8 +19,8 @@ final class KvRequests {
 
     private final ScopedRequests requests;
 
-    KvRequests(FlagSet own) {
-        requests = new ScopedRequests(own, 2);
+    KvRequests(FlagSet flags) {
+        requests = new ScopedRequests(flags, 2);
     }
 
     @Nullable

@@ -24,47 +24,48 @@ import org.jspecify.annotations.Nullable;
 /** {@code lock}: runs a child process while holding a lock, and stops it if the lock is lost. */
 public final class LockCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<Long> limit = own.integer(
+    private final FlagSet commandFlags = new FlagSet();
+    private final Setting<Long> limit = commandFlags.integer(
             "n",
             1,
             "Optional limit on the number of concurrent lock holders. The underlying implementation switches from a "
                     + "lock to a semaphore when the value is greater than 1. The default value is 1.");
-    private final Setting<Long> monitorRetry = own.integer(
+    private final Setting<Long> monitorRetry = commandFlags.integer(
             "monitor-retry",
             3,
             "Number of times to retry if Consul returns a 500 error while monitoring the lock. This allows riding out"
                 + " brief periods of unavailability without causing leader elections, but increases the amount of time"
                 + " required to detect a lost lock in some cases. The default value is 3, with a 1s wait between"
                 + " retries. Set this value to 0 to disable retires.");
-    private final Setting<String> name = own.string(
+    private final Setting<String> name = commandFlags.string(
             "name",
             "",
             "Optional name to associate with the lock session. It not provided, one is generated based on the "
                     + "provided child command.");
-    private final Setting<Boolean> passInput = own.bool("pass-stdin", "Pass stdin to the child process.");
-    private final Setting<Duration> timeout = own.duration(
+    private final Setting<Boolean> passInput = commandFlags.bool("pass-stdin", "Pass stdin to the child process.");
+    private final Setting<Duration> timeout = commandFlags.duration(
             "timeout",
             Duration.ZERO,
             "Maximum amount of time to wait to acquire the lock, specified as a duration like \"1s\" or \"3h\". The "
                     + "default value is 0.");
-    private final Setting<Duration> attempt = own.duration("try", Duration.ZERO, "DEPRECATED. Use -timeout instead.");
-    private final Setting<Boolean> childExitCode = own.bool(
+    private final Setting<Duration> attempt =
+            commandFlags.duration("try", Duration.ZERO, "DEPRECATED. Use -timeout instead.");
+    private final Setting<Boolean> childExitCode = commandFlags.bool(
             "child-exit-code",
             "Exit 2 if the child process exited with an error if this is true, otherwise this doesn't propagate an "
                     + "error from the child. The default value is false.");
-    private final Setting<Boolean> shell = own.bool(
+    private final Setting<Boolean> shell = commandFlags.bool(
             "shell",
             true,
             "Use a shell to run the command (can set a custom shell via the SHELL environment variable).");
-    private final Setting<Boolean> verbose = own.bool("verbose", "Enable verbose (debugging) output.");
+    private final Setting<Boolean> verbose = commandFlags.bool("verbose", "Enable verbose (debugging) output.");
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope = new ScopeFlags(false);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest =
-                CommandSetup.parse(arguments, own.and(client.flags()).and(scope.servers()), terminal);
+                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.servers()), terminal);
         if (rest == null) {
             return 1;
         }
@@ -211,6 +212,6 @@ public final class LockCommand implements Command {
               environment.
 
                   $ praetor lock backups/nightly ./backup --all\
-            """, client.flags().and(scope.servers()), own);
+            """, client.flags().and(scope.servers()), commandFlags);
     }
 }

@@ -29,8 +29,8 @@ final class Mutex implements HeldLock {
 
     @Override
     public boolean acquire() throws LockException, InterruptedException {
-        RenewedSession own = store.createSession(settings.sessionName(), "");
-        session = own;
+        RenewedSession currentSession = store.createSession(settings.sessionName(), "");
+        session = currentSession;
         long started = System.nanoTime();
         String index = "";
         while (true) {
@@ -43,14 +43,14 @@ final class Mutex implements HeldLock {
             if (entry != null && !entry.flags().equals(FLAGS)) {
                 throw new LockException("Existing key does not match lock use");
             }
-            if (entry != null && entry.session().equals(own.id())) {
+            if (entry != null && entry.session().equals(currentSession.id())) {
                 return true;
             }
             if (entry != null && !entry.session().isEmpty()) {
                 index = reading.index();
                 continue;
             }
-            if (take(own.id())) {
+            if (take(currentSession.id())) {
                 return true;
             }
             LockStore.Reading after = read(LockStore.Waiting.NONE);
@@ -82,24 +82,24 @@ final class Mutex implements HeldLock {
 
     @Override
     public void awaitLoss() throws InterruptedException {
-        RenewedSession own = session;
-        if (own == null) {
+        RenewedSession currentSession = session;
+        if (currentSession == null) {
             return;
         }
         new LossMonitor(settings.monitorRetries()).awaitLoss(waiting -> store.get(key, waiting), reading -> {
             LockEntry entry = reading.first();
-            return entry != null && entry.session().equals(own.id());
+            return entry != null && entry.session().equals(currentSession.id());
         });
     }
 
     @Override
     public void release() throws LockException {
-        RenewedSession own = session;
-        if (own == null) {
+        RenewedSession currentSession = session;
+        if (currentSession == null) {
             return;
         }
         try {
-            store.release(key, own.id(), FLAGS);
+            store.release(key, currentSession.id(), FLAGS);
         } catch (ClientException e) {
             throw new LockException("failed to release lock: " + e.getMessage());
         } finally {
@@ -128,10 +128,10 @@ final class Mutex implements HeldLock {
 
     @Override
     public void abandon() {
-        RenewedSession own = session;
+        RenewedSession currentSession = session;
         session = null;
-        if (own != null) {
-            own.close();
+        if (currentSession != null) {
+            currentSession.close();
         }
     }
 }

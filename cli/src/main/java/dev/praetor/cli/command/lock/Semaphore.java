@@ -31,9 +31,9 @@ final class Semaphore implements HeldLock {
 
     @Override
     public boolean acquire() throws LockException, InterruptedException {
-        RenewedSession own = store.createSession(settings.sessionName(), "delete");
-        session = own;
-        contend(own.id());
+        RenewedSession currentSession = store.createSession(settings.sessionName(), "delete");
+        session = currentSession;
+        contend(currentSession.id());
         long started = System.nanoTime();
         String index = "";
         while (!Thread.interrupted()) {
@@ -52,7 +52,7 @@ final class Semaphore implements HeldLock {
                 continue;
             }
             LockEntry entry = find(reading);
-            if (write(contents.with(own.id()), entry)) {
+            if (write(contents.with(currentSession.id()), entry)) {
                 return true;
             }
             // Another contender changed the key first. Read it again.
@@ -107,8 +107,8 @@ final class Semaphore implements HeldLock {
 
     @Override
     public void awaitLoss() throws InterruptedException {
-        RenewedSession own = session;
-        if (own == null) {
+        RenewedSession currentSession = session;
+        if (currentSession == null) {
             return;
         }
         new LossMonitor(settings.monitorRetries())
@@ -117,20 +117,20 @@ final class Semaphore implements HeldLock {
                         reading -> contents(reading)
                                 .alive(reading.entries())
                                 .holders()
-                                .contains(own.id()));
+                                .contains(currentSession.id()));
     }
 
     @Override
     public void release() throws LockException {
-        RenewedSession own = session;
-        if (own == null) {
+        RenewedSession currentSession = session;
+        if (currentSession == null) {
             return;
         }
         try {
-            while (!leave(own.id())) {
+            while (!leave(currentSession.id())) {
                 // Another contender changed the key first. Retry.
             }
-            store.delete(GoPath.join(prefix, own.id()));
+            store.delete(GoPath.join(prefix, currentSession.id()));
         } catch (ClientException e) {
             throw new LockException(String.valueOf(e.getMessage()));
         } finally {
@@ -163,10 +163,10 @@ final class Semaphore implements HeldLock {
 
     @Override
     public void abandon() {
-        RenewedSession own = session;
+        RenewedSession currentSession = session;
         session = null;
-        if (own != null) {
-            own.close();
+        if (currentSession != null) {
+            currentSession.close();
         }
     }
 }

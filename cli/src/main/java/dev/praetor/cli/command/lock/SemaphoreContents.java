@@ -34,8 +34,8 @@ record SemaphoreContents(long limit, Set<String> holders) {
         }
         try {
             return of(JsonTree.parse(value));
-        } catch (JsonSyntaxException broken) {
-            throw new LockException("lock decoding failed: " + broken.getMessage());
+        } catch (JsonSyntaxException failure) {
+            throw new LockException("lock decoding failed: " + failure.getMessage());
         }
     }
 

@@ -17,16 +17,16 @@ import java.util.Map;
 /** {@code login}: exchanges a credential from another system for an ACL token. */
 public final class LoginCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> method = own.string("method", "", "Name of the auth method to login to.");
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> method = flags.string("method", "", "Name of the auth method to login to.");
     private final Setting<String> sinkFile =
-            own.string("token-sink-file", "", "The most recent token's SecretID is kept up to date in this file.");
-    private final Setting<Map<String, String>> meta = own.assignments(
+            flags.string("token-sink-file", "", "The most recent token's SecretID is kept up to date in this file.");
+    private final Setting<Map<String, String>> meta = flags.assignments(
             "meta",
             "Metadata to set on the token, formatted as key=value. This flag may be specified multiple times to set"
                     + " multiple meta fields.");
-    private final BearerFlags bearer = new BearerFlags(own);
-    private final ScopedRequests requests = new ScopedRequests(own, 2);
+    private final BearerFlags bearer = new BearerFlags(flags);
+    private final ScopedRequests requests = new ScopedRequests(flags, 2);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

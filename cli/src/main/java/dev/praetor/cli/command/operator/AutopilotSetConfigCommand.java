@@ -21,41 +21,41 @@ import org.jspecify.annotations.Nullable;
 /** {@code operator autopilot set-config}: updates the given autopilot settings with check-and-set. */
 public final class AutopilotSetConfigCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> cleanup = own.longBool(
+    private final FlagSet flags = new FlagSet();
+    private final Setting<Boolean> cleanup = flags.longBool(
             "cleanup-dead-servers",
             "Controls whether Consul will automatically remove dead servers when new ones are successfully added. Must"
                     + " be one of `true|false`.");
-    private final Setting<Duration> contact = own.durationValue(
+    private final Setting<Duration> contact = flags.durationValue(
             "last-contact-threshold",
             "Controls the maximum amount of time a server can go without contact from the leader before being"
                     + " considered unhealthy. Must be a duration value such as `200ms`.");
-    private final Setting<Long> trailing = own.unsignedValue(
+    private final Setting<Long> trailing = flags.unsignedValue(
             "max-trailing-logs",
             "Controls the maximum number of log entries that a server can trail the leader by before being considered"
                     + " unhealthy.");
-    private final Setting<Long> quorum = own.unsignedValue(
+    private final Setting<Long> quorum = flags.unsignedValue(
             "min-quorum",
             "Sets the minimum number of servers required in a cluster before autopilot is allowed to prune dead"
                     + " servers.");
-    private final Setting<Duration> stabilization = own.durationValue(
+    private final Setting<Duration> stabilization = flags.durationValue(
             "server-stabilization-time",
             "Controls the minimum amount of time a server must be stable in the 'healthy' state before being added to"
                     + " the cluster. Only takes effect if all servers are running Raft protocol version 3 or higher."
                     + " Must be a duration value such as `10s`.");
-    private final Setting<String> zone = own.value(
+    private final Setting<String> zone = flags.value(
             "redundancy-zone-tag",
             "(Enterprise-only) Controls the node_meta tag name used for separating servers into different redundancy"
                     + " zones.");
-    private final Setting<Boolean> migration = own.longBool(
+    private final Setting<Boolean> migration = flags.longBool(
             "disable-upgrade-migration",
             "(Enterprise-only) Controls whether Consul will avoid promoting new servers until it can perform a"
                     + " migration. Must be one of `true|false`.");
-    private final Setting<String> version = own.value(
+    private final Setting<String> version = flags.value(
             "upgrade-version-tag",
             "(Enterprise-only) The node_meta tag to use for version info when performing upgrade migrations. If left"
                     + " blank, the Consul version will be used.");
-    private final ScopedRequests requests = new ScopedRequests(own, 0);
+    private final ScopedRequests requests = new ScopedRequests(flags, 0);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

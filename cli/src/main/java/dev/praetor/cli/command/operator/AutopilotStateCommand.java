@@ -35,9 +35,9 @@ public final class AutopilotStateCommand implements Command {
         {"Last Index", "LastIndex"},
     };
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> format = own.string("format", "pretty", "Output format {pretty|json}");
-    private final ScopedRequests requests = new ScopedRequests(own, 0);
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> format = flags.string("format", "pretty", "Output format {pretty|json}");
+    private final ScopedRequests requests = new ScopedRequests(flags, 0);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -13,10 +13,10 @@ import java.util.List;
 /** {@code operator raft remove-peer}: removes a dead server from the Raft configuration. */
 public final class RaftRemovePeerCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> address = own.string("address", "", "Address (IP:port) of the server to remove.");
-    private final Setting<String> id = own.string("id", "", "Node ID of the server to remove.");
-    private final ScopedRequests requests = new ScopedRequests(own, 0);
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> address = flags.string("address", "", "Address (IP:port) of the server to remove.");
+    private final Setting<String> id = flags.string("id", "", "Node ID of the server to remove.");
+    private final ScopedRequests requests = new ScopedRequests(flags, 0);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

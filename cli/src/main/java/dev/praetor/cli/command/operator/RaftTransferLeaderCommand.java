@@ -14,9 +14,9 @@ import java.util.List;
 /** {@code operator raft transfer-leader}: transfers leadership to another server. */
 public final class RaftTransferLeaderCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> id = own.string("id", "", "Node ID of the server that should become the leader.");
-    private final ScopedRequests requests = new ScopedRequests(own, 0);
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> id = flags.string("id", "", "Node ID of the server that should become the leader.");
+    private final ScopedRequests requests = new ScopedRequests(flags, 0);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

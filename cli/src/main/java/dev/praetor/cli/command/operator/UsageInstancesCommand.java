@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 /** {@code operator usage instances}: counts services, service instances and nodes. */
 public final class UsageInstancesCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
+    private final FlagSet flags = new FlagSet();
     private final Setting<Boolean> billable =
-            own.bool("billable", "Shows only billable services. Conflicts with -connect.");
+            flags.bool("billable", "Shows only billable services. Conflicts with -connect.");
     private final Setting<Boolean> connect =
-            own.bool("connect", "Shows only service mesh (Connect) services. Conflicts with -billable.");
+            flags.bool("connect", "Shows only service mesh (Connect) services. Conflicts with -billable.");
     private final Setting<Boolean> allDatacenters =
-            own.bool("all-datacenters", "Counts all federated datacenters instead of only one.");
-    private final ScopedRequests requests = new ScopedRequests(own, 0);
+            flags.bool("all-datacenters", "Counts all federated datacenters instead of only one.");
+    private final ScopedRequests requests = new ScopedRequests(flags, 0);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServicesDeregisterCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> id = own.string("id", "", "ID of the service to deregister.");
-    private final Setting<String> node =
-            own.string("node", "", "Node to deregister the service from, if it is not the agent's own. Requires -id.");
-    private final ScopedRequests requests = new ScopedRequests(own, 2);
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> id = flags.string("id", "", "ID of the service to deregister.");
+    private final Setting<String> node = flags.string(
+            "node", "", "Node to deregister the service from, if it is not the agent's own. Requires -id.");
+    private final ScopedRequests requests = new ScopedRequests(flags, 2);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -19,35 +19,35 @@ public final class ServicesRegisterCommand implements Command {
 
     private record Body(String service, byte[] json) {}
 
-    private final FlagSet own = new FlagSet();
+    private final FlagSet flags = new FlagSet();
     private final Setting<String> address =
-            own.string("address", "", "Address of the service to register for arg-based registration.");
-    private final Setting<String> id = own.string(
+            flags.string("address", "", "Address of the service to register for arg-based registration.");
+    private final Setting<String> id = flags.string(
             "id",
             "",
             "ID of the service to register for arg-based registration. If this isn't set, it will default to the "
                     + "-name value.");
-    private final Setting<String> kind = own.string("kind", "", "The services 'kind'");
-    private final Setting<Map<String, String>> meta = own.assignments(
+    private final Setting<String> kind = flags.string("kind", "", "The services 'kind'");
+    private final Setting<Map<String, String>> meta = flags.assignments(
             "meta",
             "Metadata to set on the service, formatted as key=value. This flag may be specified multiple times to "
                     + "set multiple meta fields.");
     private final Setting<String> name =
-            own.string("name", "", "Name of the service to register for arg-based registration.");
+            flags.string("name", "", "Name of the service to register for arg-based registration.");
     private final Setting<Long> port =
-            own.integer("port", 0, "Port of the service to register for arg-based registration.");
-    private final Setting<String> socket = own.string(
+            flags.integer("port", 0, "Port of the service to register for arg-based registration.");
+    private final Setting<String> socket = flags.string(
             "socket",
             "",
             "Path to the Unix domain socket to register for arg-based registration (conflicts with address and "
                     + "port).");
-    private final Setting<List<String>> tags = own.list(
+    private final Setting<List<String>> tags = flags.list(
             "tag", "Tag to add to the service. This flag can be specified multiple times to set multiple tags.");
-    private final Setting<Map<String, String>> taggedAddresses = own.assignments(
+    private final Setting<Map<String, String>> taggedAddresses = flags.assignments(
             "tagged-address",
             "Tagged address to set on the service, formatted as key=value. This flag may be specified multiple times "
                     + "to set multiple addresses.");
-    private final ScopedRequests requests = new ScopedRequests(own, 2);
+    private final ScopedRequests requests = new ScopedRequests(flags, 2);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

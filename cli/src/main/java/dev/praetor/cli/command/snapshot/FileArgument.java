@@ -18,9 +18,9 @@ final class FileArgument {
     static @Nullable String parse(List<String> arguments, FlagSet flags, Terminal terminal) {
         try {
             return of(flags.parse(arguments), terminal);
-        } catch (FlagException wrong) {
-            wrong.print(flags, terminal.error());
-            terminal.error().println(wrong.getMessage());
+        } catch (FlagException e) {
+            e.print(flags, terminal.error());
+            terminal.error().println(e.getMessage());
             return null;
         }
     }

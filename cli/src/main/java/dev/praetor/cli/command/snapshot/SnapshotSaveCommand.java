@@ -25,12 +25,12 @@ public final class SnapshotSaveCommand implements Command {
 
     static final String PATH = "/v1/snapshot";
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> append = own.value(
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> append = flags.value(
             "append-filename",
             "Adds the agent's version, its datacenter or both to the file name. Takes a comma-separated "
                     + "list of version and dc.");
-    private final ScopedRequests requests = new ScopedRequests(own, 0);
+    private final ScopedRequests requests = new ScopedRequests(flags, 0);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

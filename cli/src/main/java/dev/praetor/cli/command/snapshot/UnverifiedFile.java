@@ -46,9 +46,9 @@ final class UnverifiedFile extends OutputStream {
         if (present != null) {
             return present;
         }
-        FileAttribute<?> own = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+        FileAttribute<?> ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
         try {
-            Files.createFile(Path.of(name), own);
+            Files.createFile(Path.of(name), ownerOnly);
             present = Files.newOutputStream(Path.of(name), StandardOpenOption.WRITE);
         } catch (NoSuchFileException missing) {
             problem = "open " + name + ": no such file or directory";

@@ -26,30 +26,30 @@ public final class TlsCaCreateCommand implements Command {
 
     private static final int DEFAULT_DAYS = 365;
 
-    private final FlagSet own = new FlagSet();
+    private final FlagSet flags = new FlagSet();
     private final Setting<Long> days =
-            own.integer("days", 1825, "Number of days for which the CA is valid. The default is five years.");
-    private final Setting<String> domain = own.string(
+            flags.integer("days", 1825, "Number of days for which the CA is valid. The default is five years.");
+    private final Setting<String> domain = flags.string(
             "domain",
             "consul",
             "Domain of the cluster. Used in the file names and, with -name-constraint, as a permitted domain.");
-    private final Setting<String> commonName = own.string(
+    private final Setting<String> commonName = flags.string(
             "common-name",
             "",
             "Common name of the CA. The default is \"Consul Agent CA\" followed by the serial number.");
-    private final Setting<String> cluster = own.string(
+    private final Setting<String> cluster = flags.string(
             "cluster-id", "", "Cluster ID, which is combined with the domain into a SPIFFE ID in the certificate.");
-    private final Setting<Boolean> constrained = own.bool(
+    private final Setting<Boolean> constrained = flags.bool(
             "name-constraint",
             "Restricts the CA to signing for localhost, the cluster's domain and any "
                     + "-additional-name-constraint. Include the host name of the web UI if it is in another domain.");
-    private final Setting<List<String>> domains = own.list(
+    private final Setting<List<String>> domains = flags.list(
             "additional-name-constraint",
             "Additional domain that the CA may sign for. Requires -name-constraint. May be repeated.");
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parseOrThrow(arguments, own, terminal) == null) {
+        if (CommandSetup.parseOrThrow(arguments, flags, terminal) == null) {
             return 1;
         }
         String certificateFile = domain.get() + "-agent-ca.pem";
@@ -114,6 +114,6 @@ public final class TlsCaCreateCommand implements Command {
                   $ praetor tls ca create
                   ==> Saved consul-agent-ca.pem
                   ==> Saved consul-agent-ca-key.pem\
-            """, new FlagSet(), own);
+            """, new FlagSet(), flags);
     }
 }

@@ -32,28 +32,28 @@ public final class TlsCertCreateCommand implements Command {
     /** How many numeric suffixes to try when looking for an unused file name. */
     private static final int MAX_FILE_NUMBER = 10_000;
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<Boolean> server = own.bool("server", "Creates a certificate for a server agent.");
-    private final Setting<Boolean> client = own.bool("client", "Creates a certificate for a client agent.");
-    private final Setting<Boolean> cli = own.bool("cli", "Creates a certificate for the command-line interface.");
+    private final FlagSet flags = new FlagSet();
+    private final Setting<Boolean> server = flags.bool("server", "Creates a certificate for a server agent.");
+    private final Setting<Boolean> client = flags.bool("client", "Creates a certificate for a client agent.");
+    private final Setting<Boolean> cli = flags.bool("cli", "Creates a certificate for the command-line interface.");
     private final Setting<Long> days =
-            own.integer("days", 365, "Number of days for which the certificate is valid. The default is one year.");
-    private final Setting<String> datacenter = own.string("dc", "dc1", "Datacenter of the agent.");
-    private final Setting<String> domain = own.string("domain", "consul", "Domain of the cluster.");
+            flags.integer("days", 365, "Number of days for which the certificate is valid. The default is one year.");
+    private final Setting<String> datacenter = flags.string("dc", "dc1", "Datacenter of the agent.");
+    private final Setting<String> domain = flags.string("domain", "consul", "Domain of the cluster.");
     private final Setting<String> node =
-            own.string("node", "", "Node name of the server. Adds the DNS name <node>.server.<datacenter>.<domain>.");
+            flags.string("node", "", "Node name of the server. Adds the DNS name <node>.server.<datacenter>.<domain>.");
     private final Setting<String> caFile =
-            own.string("ca", "", "CA certificate file. The default is <domain>-agent-ca.pem.");
+            flags.string("ca", "", "CA certificate file. The default is <domain>-agent-ca.pem.");
     private final Setting<String> caKeyFile =
-            own.string("key", "", "CA key file. The default is <domain>-agent-ca-key.pem.");
+            flags.string("key", "", "CA key file. The default is <domain>-agent-ca-key.pem.");
     private final Setting<List<String>> names =
-            own.list("additional-dnsname", "DNS name to include in addition to localhost. May be repeated.");
+            flags.list("additional-dnsname", "DNS name to include in addition to localhost. May be repeated.");
     private final Setting<List<String>> addresses =
-            own.list("additional-ipaddress", "IP address to include in addition to 127.0.0.1. May be repeated.");
+            flags.list("additional-ipaddress", "IP address to include in addition to 127.0.0.1. May be repeated.");
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parseOrThrow(arguments, own, terminal) == null) {
+        if (CommandSetup.parseOrThrow(arguments, flags, terminal) == null) {
             return 1;
         }
         CertificateKind kind = kind();
@@ -189,6 +189,6 @@ public final class TlsCertCreateCommand implements Command {
                   ==> Using consul-agent-ca.pem and consul-agent-ca-key.pem
                   ==> Saved dc1-client-consul-0.pem
                   ==> Saved dc1-client-consul-0-key.pem\
-            """, new FlagSet(), own);
+            """, new FlagSet(), flags);
     }
 }

@@ -14,8 +14,8 @@ final class Validity {
     static Instant end(Instant begin, long days) throws TlsException {
         try {
             return begin.plus(days, ChronoUnit.DAYS);
-        } catch (DateTimeException | ArithmeticException beyond) {
-            throw new TlsException("asn1: structure error: cannot represent time as GeneralizedTime", beyond);
+        } catch (DateTimeException | ArithmeticException e) {
+            throw new TlsException("asn1: structure error: cannot represent time as GeneralizedTime", e);
         }
     }
 }

@@ -22,17 +22,17 @@ import java.util.concurrent.CompletableFuture;
 /** {@code watch}: prints the current result of a query, or runs a handler with it immediately and after each change. */
 public final class WatchCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final WatchFlags subject = new WatchFlags(own);
-    private final Setting<Boolean> shell =
-            own.bool("shell", true, "Runs the handler through the shell named by SHELL, or /bin/sh if it is not set.");
+    private final FlagSet commandFlags = new FlagSet();
+    private final WatchFlags subject = new WatchFlags(commandFlags);
+    private final Setting<Boolean> shell = commandFlags.bool(
+            "shell", true, "Runs the handler through the shell named by SHELL, or /bin/sh if it is not set.");
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope = new ScopeFlags(false);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> child =
-                CommandSetup.parse(arguments, own.and(client.flags()).and(scope.servers()), terminal);
+                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.servers()), terminal);
         if (child == null) {
             return 1;
         }
@@ -97,6 +97,6 @@ public final class WatchCommand implements Command {
 
                   $ praetor watch -type=service -service=web
                   $ praetor watch -type=keyprefix -prefix=app/ ./write-configuration\
-            """, client.flags().and(scope.servers()), own);
+            """, client.flags().and(scope.servers()), commandFlags);
     }
 }

@@ -66,7 +66,7 @@ class DebugCommandTest {
     }
 
     @BeforeEach
-    void response() {
+    void stubResponses() {
         agent.response("GET /v1/agent/self", SELF)
                 .response("GET /v1/agent/host", "{\"b\":1,\"a\":\"<\"}")
                 .response("GET /v1/agent/members", "[]")

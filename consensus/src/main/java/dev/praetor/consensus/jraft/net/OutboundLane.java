@@ -144,8 +144,8 @@ final class OutboundLane {
     private void fail(Request request, String reason, boolean timedOut) {
         try {
             request.response().failed(memberId + ": " + reason, timedOut);
-        } catch (RuntimeException broken) {
-            LOG.error("Raft failure callback threw an exception", broken);
+        } catch (RuntimeException e) {
+            LOG.error("Raft failure callback threw an exception", e);
         }
     }
 
@@ -227,8 +227,8 @@ final class OutboundLane {
         }
         try {
             request.response().received(frame.payload());
-        } catch (RuntimeException broken) {
-            LOG.error("Raft response callback threw an exception", broken);
+        } catch (RuntimeException e) {
+            LOG.error("Raft response callback threw an exception", e);
         }
     }
 

@@ -20,11 +20,11 @@ import java.util.stream.Stream;
 public record LogFiles(List<Path> files) {
 
     /** RocksDB's log block size, followed by the size of a record header (checksum, length and type). */
-    private static final int BLOCK = 32 * 1024;
+    private static final int BLOCK_BYTES = 32 * 1024;
 
-    private static final int HEAD = 7;
+    private static final int HEADER_BYTES = 7;
 
-    private static final int LAST_RECORDS = 2048;
+    private static final int TAIL_BYTES = 2048;
 
     public static LogFiles of(Path data) throws IOException {
         try (Stream<Path> all = Files.walk(data)) {
@@ -41,22 +41,23 @@ public record LogFiles(List<Path> files) {
         }
         Path newest = files.getLast();
         long size = Files.size(newest);
-        int room = (int) (BLOCK - size % BLOCK);
-        if (room < HEAD + 2) {
+        int room = (int) (BLOCK_BYTES - size % BLOCK_BYTES);
+        if (room < HEADER_BYTES + 2) {
             return "no room in the block";
         }
-        int whole = random.nextInt(HEAD + 2, room + 1);
-        byte[] record = new byte[random.nextInt(1, whole)];
+        int fullLength = random.nextInt(HEADER_BYTES + 2, room + 1);
+        byte[] record = new byte[random.nextInt(1, fullLength)];
         random.nextBytes(record);
         ByteBuffer bytes = ByteBuffer.wrap(record).order(ByteOrder.LITTLE_ENDIAN);
-        if (record.length >= HEAD) {
+        if (record.length >= HEADER_BYTES) {
             // Write the header of an unfragmented record whose length exceeds the data present.
-            bytes.putShort(4, (short) (whole - HEAD)).put(6, (byte) 1);
+            bytes.putShort(4, (short) (fullLength - HEADER_BYTES)).put(6, (byte) 1);
         }
         try (FileChannel channel = FileChannel.open(newest, StandardOpenOption.WRITE, StandardOpenOption.APPEND)) {
             channel.write(bytes);
         }
-        return record.length + " of " + whole + " bytes of a record at byte " + size + " of " + newest.getFileName();
+        return record.length + " of " + fullLength + " bytes of a record at byte " + size + " of "
+                + newest.getFileName();
     }
 
     /** The original contents of a file. */
@@ -72,16 +73,16 @@ public record LogFiles(List<Path> files) {
      * record is indistinguishable from a torn write.
      */
     public Saved flip(SplittableRandom random) throws IOException {
-        List<Path> filled = files.stream().filter(LogFiles::isFilled).toList();
-        Path file = filled.get(random.nextInt(filled.size()));
+        List<Path> nonEmpty = files.stream().filter(LogFiles::isNonEmpty).toList();
+        Path file = nonEmpty.get(random.nextInt(nonEmpty.size()));
         byte[] bytes = Files.readAllBytes(file);
         Saved saved = new Saved(file, Arrays.copyOf(bytes, bytes.length));
-        bytes[random.nextInt(Math.max(1, bytes.length - LAST_RECORDS))] ^= (byte) random.nextInt(1, 256);
+        bytes[random.nextInt(Math.max(1, bytes.length - TAIL_BYTES))] ^= (byte) random.nextInt(1, 256);
         Files.write(file, bytes);
         return saved;
     }
 
-    private static boolean isFilled(Path file) {
+    private static boolean isNonEmpty(Path file) {
         try {
             return Files.size(file) > 0;
         } catch (IOException failure) {

@@ -37,7 +37,7 @@ sealed interface Outcome {
                 throw new IllegalStateException("status " + response.status() + ": " + response.body());
             }
             return new Unknown(response.status() + " " + response.body().strip());
-        } catch (NotSentException refused) {
+        } catch (NotSentException rejected) {
             return new NotDone();
         } catch (IOException lost) {
             return new Unknown(NO_RESPONSE);

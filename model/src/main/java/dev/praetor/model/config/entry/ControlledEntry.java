@@ -7,7 +7,7 @@ public interface ControlledEntry extends ConfigEntry {
 
     Status status();
 
-    ControlledEntry withStatus(Status itsStatus);
+    ControlledEntry withStatus(Status newStatus);
 
     /** Returns a copy with the stored entry's status, or with an empty status if the entry is new. */
     default ControlledEntry withStatusOf(@Nullable ConfigEntry present) {

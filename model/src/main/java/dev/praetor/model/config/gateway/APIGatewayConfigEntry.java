@@ -38,7 +38,7 @@ public record APIGatewayConfigEntry(
     }
 
     @Override
-    public APIGatewayConfigEntry withStatus(Status itsStatus) {
-        return APIGatewayConfigEntryBuilder.from(this).status(itsStatus).build();
+    public APIGatewayConfigEntry withStatus(Status newStatus) {
+        return APIGatewayConfigEntryBuilder.from(this).status(newStatus).build();
     }
 }

@@ -58,7 +58,10 @@ public final class BoundServicesCodec implements Codec<BoundServices> {
     @Override
     public BoundServices readMsgpack(MsgpackReader in) {
         Map<String, List<ResourceReference>> routes = new TreeMap<>();
-        in.entries(ServiceNameCodec.INSTANCE, ROUTES, (service, itsRoutes) -> routes.put(service.name(), itsRoutes));
+        in.entries(
+                ServiceNameCodec.INSTANCE,
+                ROUTES,
+                (service, serviceRoutes) -> routes.put(service.name(), serviceRoutes));
         return new BoundServices(routes);
     }
 }

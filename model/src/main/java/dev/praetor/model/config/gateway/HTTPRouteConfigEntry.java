@@ -45,7 +45,7 @@ public record HTTPRouteConfigEntry(
     }
 
     @Override
-    public HTTPRouteConfigEntry withStatus(Status itsStatus) {
-        return HTTPRouteConfigEntryBuilder.from(this).status(itsStatus).build();
+    public HTTPRouteConfigEntry withStatus(Status newStatus) {
+        return HTTPRouteConfigEntryBuilder.from(this).status(newStatus).build();
     }
 }

@@ -44,7 +44,7 @@ public record TCPRouteConfigEntry(
     }
 
     @Override
-    public TCPRouteConfigEntry withStatus(Status itsStatus) {
-        return TCPRouteConfigEntryBuilder.from(this).status(itsStatus).build();
+    public TCPRouteConfigEntry withStatus(Status newStatus) {
+        return TCPRouteConfigEntryBuilder.from(this).status(newStatus).build();
     }
 }

@@ -24,8 +24,8 @@ final class CertificateRules {
             identity = Identity.of(
                     entry.certificate().getBytes(StandardCharsets.UTF_8),
                     entry.privateKey().getBytes(StandardCharsets.UTF_8));
-        } catch (TlsException wrong) {
-            String text = String.valueOf(wrong.getMessage());
+        } catch (TlsException e) {
+            String text = String.valueOf(e.getMessage());
             throw new EntryException(text.startsWith("x509: ") ? "failed to parse certificate: " + text : text);
         }
         EntryValidation.require(

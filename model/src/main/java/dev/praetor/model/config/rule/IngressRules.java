@@ -23,7 +23,7 @@ final class IngressRules {
 
     static IngressGatewayConfigEntry checked(IngressGatewayConfigEntry given) {
         IngressGatewayConfigEntry entry = IngressGatewayConfigEntryBuilder.from(given)
-                .listeners(EntryValidation.each(given.listeners(), IngressRules::normal))
+                .listeners(EntryValidation.each(given.listeners(), IngressRules::normalize))
                 .build();
         EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
         requireTls(entry.tls());
@@ -36,7 +36,7 @@ final class IngressRules {
         return entry;
     }
 
-    private static IngressListener normal(IngressListener listener) {
+    private static IngressListener normalize(IngressListener listener) {
         String protocol =
                 listener.protocol().isEmpty() ? TCP : listener.protocol().toLowerCase(Locale.ROOT);
         return new IngressListener(listener.port(), protocol, listener.tls(), listener.services());
@@ -48,7 +48,7 @@ final class IngressRules {
 
     private static void require(IngressGatewayConfigEntry entry, IngressListener listener) {
         String protocol = listener.protocol();
-        String place = " (listener on port " + listener.port() + ")";
+        String location = " (listener on port " + listener.port() + ")";
         List<IngressService> services = EntryValidation.list(listener.services());
         EntryValidation.require(
                 protocol.equals(TCP) || Protocols.isHttp(protocol),
@@ -57,7 +57,7 @@ final class IngressRules {
         EntryValidation.require(
                 services.size() == 1 || Protocols.isHttp(protocol),
                 "Multiple services per listener are only supported for L7 protocols, 'http', 'grpc' and 'http2'"
-                        + place);
+                        + location);
         if (listener.tls() != null) {
             requireTls(listener.tls());
         }
@@ -66,12 +66,13 @@ final class IngressRules {
         for (IngressService service : services) {
             requireHeaders("request", service.requestHeaders(), service, listener);
             requireHeaders("response", service.responseHeaders(), service, listener);
-            requireName(service, protocol, place);
+            requireName(service, protocol, location);
             EntryValidation.require(
-                    names.add(service.name()), "Service " + service.name() + " cannot be added multiple times" + place);
+                    names.add(service.name()),
+                    "Service " + service.name() + " cannot be added multiple times" + location);
             CertificateSources.require(entry.tls(), listener, service);
             for (String host : EntryValidation.list(service.hosts())) {
-                EntryValidation.require(hosts.add(host), "Hosts must be unique within a specific listener" + place);
+                EntryValidation.require(hosts.add(host), "Hosts must be unique within a specific listener" + location);
                 requireHost(host, entry.tls().enabled());
             }
         }
@@ -87,16 +88,17 @@ final class IngressRules {
                         + GoQuote.quote(service.name()) + " on listener on port " + listener.port() + ")");
     }
 
-    private static void requireName(IngressService service, String protocol, String place) {
+    private static void requireName(IngressService service, String protocol, String location) {
         boolean all = service.name().equals(EntryValidation.ALL);
         boolean hostless = EntryValidation.list(service.hosts()).isEmpty();
         if (protocol.equals(TCP)) {
-            EntryValidation.require(!all, "Wildcard service name is only valid for protocol = 'http'" + place);
+            EntryValidation.require(!all, "Wildcard service name is only valid for protocol = 'http'" + location);
             EntryValidation.require(
-                    hostless, "Associating hosts to a service is not supported for the tcp protocol" + place);
+                    hostless, "Associating hosts to a service is not supported for the tcp protocol" + location);
         }
-        EntryValidation.require(!service.name().isEmpty(), "Service name cannot be blank" + place);
-        EntryValidation.require(!all || hostless, "Associating hosts to a wildcard service is not supported" + place);
+        EntryValidation.require(!service.name().isEmpty(), "Service name cannot be blank" + location);
+        EntryValidation.require(
+                !all || hostless, "Associating hosts to a wildcard service is not supported" + location);
     }
 
     private static void requireHost(String host, boolean tls) {
@@ -107,10 +109,10 @@ final class IngressRules {
                             + " DNSSAN");
             return;
         }
-        String shown = GoQuote.quote(host);
-        EntryValidation.require(EntryValidation.isDomainName(host), "Host " + shown + " must be a valid DNS hostname");
+        String quoted = GoQuote.quote(host);
+        EntryValidation.require(EntryValidation.isDomainName(host), "Host " + quoted + " must be a valid DNS hostname");
         EntryValidation.require(
                 Hosts.hasStarOnlyInFront(host),
-                "Host " + shown + " is not valid, a wildcard specifier is only allowed as the leftmost label");
+                "Host " + quoted + " is not valid, a wildcard specifier is only allowed as the leftmost label");
     }
 }

@@ -51,8 +51,8 @@ final class Typing {
         Formula right = of(operation.right());
         try {
             return Operations.of(operation.operator(), left, right);
-        } catch (TemplateException unfit) {
-            throw at(operation.position(), unfit.text());
+        } catch (TemplateException e) {
+            throw at(operation.position(), e.text());
         }
     }
 

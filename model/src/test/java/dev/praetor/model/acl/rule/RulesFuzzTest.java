@@ -85,8 +85,8 @@ class RulesFuzzTest {
         try {
             RuleSet.parse(text);
             return true;
-        } catch (RulesException refused) {
-            assertThat(refused.text()).isNotEmpty();
+        } catch (RulesException rejected) {
+            assertThat(rejected.text()).isNotEmpty();
             return false;
         } catch (RuntimeException | StackOverflowError crash) {
             throw new AssertionError("seed " + seed + " round " + round + ": " + text, crash);

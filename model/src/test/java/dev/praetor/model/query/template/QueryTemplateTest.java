@@ -39,8 +39,8 @@ class QueryTemplateTest {
         try {
             assertThat(QueryTemplate.compile(query)).isNotNull();
             return "no error";
-        } catch (TemplateException refused) {
-            return refused.text();
+        } catch (TemplateException rejected) {
+            return rejected.text();
         }
     }
 

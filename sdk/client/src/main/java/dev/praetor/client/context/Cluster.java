@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param workers runs blocking tasks
  * @param belongings the resources to release on close
  * @param datacenter the target datacenter, or empty for the agent's own
- * @param stale whether any server may answer reads
+ * @param stale whether any server may serve reads
  */
 public record Cluster(
         Agents agents,

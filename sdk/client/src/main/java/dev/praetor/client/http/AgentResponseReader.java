@@ -67,7 +67,7 @@ final class AgentResponseReader {
             if (number >= 0) {
                 return number;
             }
-        } catch (NumberFormatException wrong) {
+        } catch (NumberFormatException e) {
             // Reported below.
         }
         throw new IOException("the response has an invalid length");

@@ -45,10 +45,10 @@ final class TcpTransport implements Transport {
                         request.isRead() ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(request.body()));
         settings.headers(token).forEach(builder::header);
         CompletableFuture<HttpResponse<byte[]>> sent = http.sendAsync(builder.build(), BodyHandlers.ofByteArray());
-        return new DependentFuture<>(sent, sent.thenApply(TcpTransport::answer));
+        return new DependentFuture<>(sent, sent.thenApply(TcpTransport::toResponse));
     }
 
-    private static AgentResponse answer(HttpResponse<byte[]> response) {
+    private static AgentResponse toResponse(HttpResponse<byte[]> response) {
         Map<String, String> headers = new HashMap<>();
         response.headers().map().forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.get(0)));
         return new AgentResponse(response.statusCode(), headers, response.body());

@@ -55,7 +55,7 @@ record Definition(Service service, String id, List<Check> checks) {
     static boolean look(Check check) {
         try {
             return check.healthy().map(BooleanSupplier::getAsBoolean).orElse(true);
-        } catch (RuntimeException broken) {
+        } catch (RuntimeException e) {
             return false;
         }
     }

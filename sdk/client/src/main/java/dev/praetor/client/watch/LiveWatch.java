@@ -159,10 +159,10 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
         if (now.isEmpty()) {
             LOG.log(System.Logger.Level.WARNING, found.getMessage());
         }
-        now.forEach(listener -> tell(listener, found));
+        now.forEach(listener -> notifyListener(listener, found));
     }
 
-    private void tell(Consumer<? super PraetorException> listener, PraetorException found) {
+    private void notifyListener(Consumer<? super PraetorException> listener, PraetorException found) {
         listeners.execute(() -> {
             try {
                 listener.accept(found);
@@ -269,7 +269,7 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
             known = problem;
         }
         if (known != null && !(known instanceof EndedException)) {
-            tell(listener, known);
+            notifyListener(listener, known);
         }
         return this;
     }

@@ -54,7 +54,7 @@ final class SocketTransportTest {
         return length < 0 ? "the end" : new String(buffer.array(), 0, length, StandardCharsets.UTF_8);
     }
 
-    private CompletableFuture<AgentResponse> answered(String raw) throws IOException {
+    private CompletableFuture<AgentResponse> respondWith(String raw) throws IOException {
         CompletableFuture<AgentResponse> answer = transport.send(address, Request.put("/v1/kv/a", "body"), "secret");
         try (SocketChannel connection = server.accept()) {
             String request = read(connection);
@@ -84,7 +84,7 @@ final class SocketTransportTest {
                 "HTTP/1.0 200\r\nx-consul-index: 7\r\n\r\nhello"
             })
     void readsBodiesOfAllKinds(String raw) throws IOException {
-        AgentResponse answer = answered(raw).join();
+        AgentResponse answer = respondWith(raw).join();
         assertThat(answer.text()).isEqualTo("hello");
         assertThat(answer.header("x-consul-index")).isEqualTo("7");
     }
@@ -100,7 +100,7 @@ final class SocketTransportTest {
                 "220 mail.example.com\r\n\r\n"
             })
     void truncatedOrMalformedResponseFails(String raw) throws IOException {
-        assertThat(answered(raw)).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(IOException.class);
+        assertThat(respondWith(raw)).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(IOException.class);
     }
 
     @Test

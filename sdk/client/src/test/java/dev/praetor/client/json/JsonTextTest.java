@@ -89,8 +89,8 @@ final class JsonTextTest {
             try {
                 JsonText.read(damaged);
                 values++;
-            } catch (JsonException refused) {
-                assertThat(refused).hasMessageStartingWith("invalid JSON: ");
+            } catch (JsonException rejected) {
+                assertThat(rejected).hasMessageStartingWith("invalid JSON: ");
             }
         }
         assertThat(values).isBetween(100, 1_900);

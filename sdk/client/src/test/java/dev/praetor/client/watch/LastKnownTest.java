@@ -37,7 +37,7 @@ final class LastKnownTest {
         thread.close();
     }
 
-    private void answer(WatchQuery question, String text) {
+    private void respond(WatchQuery question, String text) {
         known.keep(question, new AgentResponse(200, Map.of(), text.getBytes(StandardCharsets.UTF_8)));
         thread.push(Duration.ofSeconds(1));
     }
@@ -49,8 +49,8 @@ final class LastKnownTest {
     private void followBoth() {
         known.begin(COLOUR);
         known.begin(SHAPE);
-        answer(COLOUR, "blue");
-        answer(SHAPE, "round");
+        respond(COLOUR, "blue");
+        respond(SHAPE, "round");
     }
 
     @Test
@@ -59,7 +59,7 @@ final class LastKnownTest {
         now = now.plus(Duration.ofDays(31));
         startApplication();
         assertThat(text(known.begin(COLOUR))).isEqualTo("blue");
-        answer(COLOUR, "red");
+        respond(COLOUR, "red");
         startApplication();
         assertThat(text(known.begin(COLOUR))).isEqualTo("red");
         assertThat(text(known.begin(SHAPE))).isEqualTo("nothing");
@@ -69,7 +69,7 @@ final class LastKnownTest {
     void keepsWatchedEntryThatNeverChanges() {
         followBoth();
         now = now.plus(Duration.ofDays(31));
-        answer(SHAPE, "square");
+        respond(SHAPE, "square");
         startApplication();
         assertThat(text(known.begin(COLOUR))).isEqualTo("blue");
     }
@@ -80,7 +80,7 @@ final class LastKnownTest {
         now = now.plus(Duration.ofDays(31));
         known.end(COLOUR);
         now = now.plus(Duration.ofDays(29));
-        answer(SHAPE, "square");
+        respond(SHAPE, "square");
         startApplication();
         assertThat(text(known.begin(COLOUR))).isEqualTo("blue");
     }

@@ -37,7 +37,7 @@ final class LiveWatchTest {
     }
 
     /** Responds to the next query with a value for the key {@code a}. */
-    private void answer(String value, long index) throws InterruptedException {
+    private void respond(String value, long index) throws InterruptedException {
         String encoded = Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
         next().answer(200, index, "[{\"Key\":\"a\",\"Value\":\"" + encoded + "\",\"ModifyIndex\":" + index + "}]");
     }
@@ -52,7 +52,7 @@ final class LiveWatchTest {
     void currentWaitsForTheFirstValueOnly() throws InterruptedException {
         Watch<Optional<String>> watch = fixture.client.keys().watch("a");
         CompletableFuture<Optional<String>> current = fixture.calling(watch::current);
-        answer("one", 1);
+        respond("one", 1);
         assertThat(current.join()).contains("one");
         assertThat(watch.current()).contains("one");
     }
@@ -61,12 +61,12 @@ final class LiveWatchTest {
     void listenerGetsCurrentValueAndNoDuplicates() throws InterruptedException {
         Watch<Optional<String>> watch = fixture.client.keys().watch("a");
         BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-        answer("one", 1);
+        respond("one", 1);
         watch.current();
         watch.onChange(value -> heard.add(value.orElse("none")));
         assertThat(heard.poll(60, TimeUnit.SECONDS)).isEqualTo("one");
-        answer("one", 2);
-        answer("two", 3);
+        respond("one", 2);
+        respond("two", 3);
         assertThat(heard.poll(60, TimeUnit.SECONDS)).isEqualTo("two");
     }
 
@@ -83,10 +83,10 @@ final class LiveWatchTest {
                 Thread.currentThread().interrupt();
             }
         });
-        answer("one", 1);
+        respond("one", 1);
         assertThat(heard.poll(60, TimeUnit.SECONDS)).isEqualTo("one");
-        answer("two", 2);
-        answer("three", 3);
+        respond("two", 2);
+        respond("three", 3);
         await().until(() -> watch.current().orElseThrow().equals("three"));
         slow.countDown();
         assertThat(heard.poll(60, TimeUnit.SECONDS)).isEqualTo("three");
@@ -97,14 +97,14 @@ final class LiveWatchTest {
         Watch<Optional<Integer>> watch = fixture.client.keys().watch(Key.json("a", Integer.class));
         BlockingQueue<PraetorException> problems = new LinkedBlockingQueue<>();
         watch.onProblem(problems::add);
-        answer("5", 1);
+        respond("5", 1);
         assertThat(watch.current()).contains(5);
-        answer("many", 2);
+        respond("many", 2);
         assertThat(problems.poll(60, TimeUnit.SECONDS))
                 .isInstanceOf(UnreadableException.class)
                 .hasMessage("a: expected an integer, got \"many\"");
         assertThat(watch.current()).contains(5);
-        answer("6", 3);
+        respond("6", 3);
         await().until(() -> watch.current().orElseThrow() == 6);
     }
 
@@ -118,9 +118,9 @@ final class LiveWatchTest {
             }
             return true;
         });
-        answer("one", 1);
+        respond("one", 1);
         assertThat(seen.poll(60, TimeUnit.SECONDS)).isEqualTo("one");
-        answer("two", 2);
+        respond("two", 2);
         assertThat(seen.poll(60, TimeUnit.SECONDS)).isEqualTo("two");
         watch.close();
         assertThat(end.join()).isTrue();
@@ -155,8 +155,8 @@ final class LiveWatchTest {
                 complete.complete(true);
             }
         });
-        answer("one", 1);
-        answer("two", 2);
+        respond("one", 1);
+        respond("two", 2);
         await().until(() -> watch.current().orElseThrow().equals("two"));
         subscribed.join().request(1);
         await().untilAsserted(() -> {
@@ -164,7 +164,7 @@ final class LiveWatchTest {
                 assertThat(seen).containsExactly("two");
             }
         });
-        answer("three", 3);
+        respond("three", 3);
         await().until(() -> watch.current().orElseThrow().equals("three"));
         watch.close();
         assertThat(complete.join()).isTrue();
@@ -175,7 +175,7 @@ final class LiveWatchTest {
     void watchesOfOneKeyShareALoopUntilTheLastCloses() throws InterruptedException {
         Watch<Optional<String>> one = fixture.client.keys().watch("a");
         Watch<Optional<String>> other = fixture.client.keys().watch("a");
-        answer("one", 1);
+        respond("one", 1);
         assertThat(one.current()).isEqualTo(other.current());
         Asked waiting = next();
         one.close();

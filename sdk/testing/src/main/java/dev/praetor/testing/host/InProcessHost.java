@@ -28,8 +28,8 @@ final class InProcessHost implements Host {
                 ClassLoader loader = new ServerClassLoader(ServerJar.file());
                 Class.forName("io.netty.channel.epoll.Epoll", true, loader);
                 return loader;
-            } catch (IOException | ClassNotFoundException broken) {
-                throw new IllegalStateException("cannot load the server classes", broken);
+            } catch (IOException | ClassNotFoundException e) {
+                throw new IllegalStateException("cannot load the server classes", e);
             } finally {
                 if (before == null) {
                     System.clearProperty(NO_NATIVE_CODE);
@@ -54,8 +54,8 @@ final class InProcessHost implements Host {
                     .asSubclass(Function.class)
                     .getConstructor()
                     .newInstance();
-        } catch (ReflectiveOperationException broken) {
-            throw new IllegalStateException("cannot load the server classes", broken);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot load the server classes", e);
         }
     }
 

@@ -75,7 +75,7 @@ final class SubprocessHost implements Host {
         try {
             requests.close();
             process.waitFor();
-        } catch (IOException broken) {
+        } catch (IOException e) {
             process.destroyForcibly();
         } catch (InterruptedException interrupted) {
             process.destroyForcibly();

@@ -30,8 +30,8 @@ public final class Bindings {
     public static void check(BindingRule rule, Identity blank, Templates templates) throws MethodException {
         try {
             Filter.compile(rule.selector(), SelectorNames.of(blank));
-        } catch (FilterException wrong) {
-            throw new MethodException("invalid Binding Rule: Selector is invalid: " + wrong.text());
+        } catch (FilterException e) {
+            throw new MethodException("invalid Binding Rule: Selector is invalid: " + e.text());
         }
         if (rule.bindType().isEmpty()) {
             throw new MethodException("Invalid Binding Rule: no BindType is set");
@@ -47,11 +47,11 @@ public final class Bindings {
             Map<String, String> values = new TreeMap<>(blank.projected());
             values.replaceAll((name, empty) -> ANY_VALUE);
             new Collected(values, templates).add(rule);
-        } catch (MethodException wrong) {
+        } catch (MethodException e) {
             String type = isKnown(rule.bindType())
                     ? "failed to validate bindType " + GoQuote.quote(rule.bindType()) + ": "
                     : "";
-            throw new MethodException("Invalid Binding Rule: invalid BindName or BindVars: " + type + wrong.text());
+            throw new MethodException("Invalid Binding Rule: invalid BindName or BindVars: " + type + e.text());
         }
     }
 
@@ -80,7 +80,7 @@ public final class Bindings {
     private static boolean selects(String selector, Selectors<Identity> selectors, Identity identity) {
         try {
             return Filter.compile(selector, selectors).test(identity);
-        } catch (FilterException wrong) {
+        } catch (FilterException e) {
             return false;
         }
     }
@@ -118,8 +118,8 @@ public final class Bindings {
             String name;
             try {
                 name = Interpolation.of(rule.bindName(), values);
-            } catch (MethodException wrong) {
-                throw new MethodException("error interpreting template: " + wrong.text());
+            } catch (MethodException e) {
+                throw new MethodException("error interpreting template: " + e.text());
             }
             boolean valid = switch (rule.bindType()) {
                 case "role" -> BindName.isRole(name);
@@ -149,8 +149,8 @@ public final class Bindings {
         private @Nullable String variable(@Nullable String text) throws MethodException {
             try {
                 return text == null ? null : Interpolation.of(text, values);
-            } catch (MethodException wrong) {
-                throw new MethodException("failed to interpret templated policy variables: " + wrong.text());
+            } catch (MethodException e) {
+                throw new MethodException("failed to interpret templated policy variables: " + e.text());
             }
         }
 

@@ -95,8 +95,8 @@ final class ConfigReader {
             case String text -> {
                 try {
                     yield text.isEmpty() ? 0 : GoNumbers.parseIntOfAnyBase(text, Long.SIZE);
-                } catch (GoParseException wrong) {
-                    errors.add("cannot parse '" + name + "' as int: " + wrong.getMessage());
+                } catch (GoParseException e) {
+                    errors.add("cannot parse '" + name + "' as int: " + e.getMessage());
                     yield 0;
                 }
             }
@@ -118,8 +118,8 @@ final class ConfigReader {
             case String text -> {
                 try {
                     yield !text.isEmpty() && GoNumbers.parseBool(text);
-                } catch (GoParseException wrong) {
-                    errors.add("cannot parse '" + name + "' as bool: " + wrong.getMessage());
+                } catch (GoParseException e) {
+                    errors.add("cannot parse '" + name + "' as bool: " + e.getMessage());
                     yield false;
                 }
             }

@@ -22,16 +22,16 @@ record JwtMethod(TokenCheck check, ClaimMapping mapping, Clock clock) implements
         if (settings.keysUrl().isEmpty()) {
             try {
                 return IssuerCheck.of(settings, documents, tools.clock());
-            } catch (MethodException faulty) {
-                throw new MethodException("error checking OIDCDiscoveryURL: " + faulty.text());
+            } catch (MethodException e) {
+                throw new MethodException("error checking OIDCDiscoveryURL: " + e.text());
             }
         }
         try {
             KeySource source = new KeySource(documents, settings.keysUrl(), tools.clock());
             source.fetch();
             return new KeyCheck(settings, source);
-        } catch (MethodException faulty) {
-            throw new MethodException("error checking JWKSURL: " + faulty.text());
+        } catch (MethodException e) {
+            throw new MethodException("error checking JWKSURL: " + e.text());
         }
     }
 

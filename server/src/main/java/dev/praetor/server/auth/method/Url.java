@@ -44,7 +44,7 @@ record Url(String scheme, String userInfo, String authority, String path, String
         }
     }
 
-    /** Masks everything that could be a user or password, even in a text that does not parse. */
+    /** Masks everything that could be a user or password, even in a string that does not parse. */
     static String redacted(String text) {
         int end = text.lastIndexOf('@');
         int slashes = text.indexOf("//");

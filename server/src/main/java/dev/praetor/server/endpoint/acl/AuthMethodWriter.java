@@ -74,8 +74,8 @@ final class AuthMethodWriter {
         try {
             validators.create(method);
             return method;
-        } catch (MethodException wrong) {
-            throw new MethodException("Invalid Auth Method: " + wrong.text());
+        } catch (MethodException e) {
+            throw new MethodException("Invalid Auth Method: " + e.text());
         }
     }
 

@@ -102,8 +102,8 @@ final class CallerPermissions {
     private static boolean allows(ACLAuthorizationRequest request, Permissions permissions) {
         try {
             return AccessCheck.of(request).isAllowedBy(permissions.authorizer());
-        } catch (IllegalArgumentException wrong) {
-            throw new RpcException(String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw new RpcException(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -121,8 +121,8 @@ final class PolicyWriter {
         RuleSet.requireHeadroom(rules);
         try {
             return RuleSet.parse(rules);
-        } catch (RulesException wrong) {
-            throw new RpcException(String.valueOf(wrong.getMessage()));
+        } catch (RulesException e) {
+            throw new RpcException(String.valueOf(e.getMessage()));
         }
     }
 

@@ -43,8 +43,8 @@ final class Validators {
         return Reply.by(blocking, () -> {
             try {
                 return work.run();
-            } catch (MethodException refused) {
-                throw new RpcException(refused.text());
+            } catch (MethodException rejected) {
+                throw new RpcException(rejected.text());
             }
         });
     }

@@ -36,8 +36,8 @@ public final class ConfigEntryApply implements ServiceMethod<ConfigEntryRequest,
     private static ConfigEntry checked(ConfigEntry entry) {
         try {
             return EntryRules.checked(entry);
-        } catch (EntryException wrong) {
-            throw new RpcException(wrong.text());
+        } catch (EntryException e) {
+            throw new RpcException(e.text());
         }
     }
 }

@@ -91,8 +91,8 @@ final class EntryWrites {
             return withIds
                     ? EntryRules.checkedWithIds(entry)
                     : (ServiceIntentionsConfigEntry) EntryRules.checked(entry);
-        } catch (EntryException wrong) {
-            throw new RpcException(wrong.text());
+        } catch (EntryException e) {
+            throw new RpcException(e.text());
         }
     }
 }

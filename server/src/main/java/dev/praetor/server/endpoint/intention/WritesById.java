@@ -115,8 +115,8 @@ final class WritesById {
         Namespaces.require("destination namespace", intention.destinationNamespace());
         try {
             SingleIntentionRules.check(intention);
-        } catch (EntryException wrong) {
-            throw new RpcException(wrong.text());
+        } catch (EntryException e) {
+            throw new RpcException(e.text());
         }
         return intention;
     }

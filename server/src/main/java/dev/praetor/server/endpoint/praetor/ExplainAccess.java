@@ -4,10 +4,8 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
-import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.AccessCheck;
 import dev.praetor.model.acl.rule.AccessExplainer;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.explain.ExplainAccessRequest;
 import dev.praetor.model.explain.ExplainLimits;
 import dev.praetor.model.explain.ExplainedAccess;
@@ -68,8 +66,8 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
         AccessCheck request;
         try {
             request = AccessCheck.of(requested);
-        } catch (IllegalArgumentException wrong) {
-            throw new RpcException(String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw new RpcException(String.valueOf(e.getMessage()));
         }
         AccessReason reason = reasons.apply(request);
         return new ExplainedAccess(

@@ -39,8 +39,8 @@ public final class PraetorSearch implements ServiceMethod<SearchRequest, Indexed
         SearchQuery question;
         try {
             question = SearchQuery.of(request.text(), in, request.limit(), request.after());
-        } catch (IllegalArgumentException wrong) {
-            return Reply.failed(new RpcException(String.valueOf(wrong.getMessage())));
+        } catch (IllegalArgumentException e) {
+            return Reply.failed(new RpcException(String.valueOf(e.getMessage())));
         }
         return watches.once(state -> response(state, question, permissions), request.options());
     }

@@ -21,15 +21,15 @@ public final class PreparedQueryExecute
         implements ServiceMethod<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> {
 
     private final Consensus consensus;
-    private final QueryResolver resolution;
+    private final QueryResolver resolver;
     private final QuerySearch search;
     private final QueryOrder order;
     private final Failover failover;
 
     public PreparedQueryExecute(
-            Consensus consensus, QueryResolver resolution, QuerySearch search, QueryOrder order, Failover failover) {
+            Consensus consensus, QueryResolver resolver, QuerySearch search, QueryOrder order, Failover failover) {
         this.consensus = consensus;
-        this.resolution = resolution;
+        this.resolver = resolver;
         this.search = search;
         this.order = order;
         this.failover = failover;
@@ -45,19 +45,19 @@ public final class PreparedQueryExecute
     private Reply<RpcResponse<PreparedQueryExecuteResponse>> execute(
             PreparedQueryExecuteRequest request, Permissions permissions) {
         StateSnapshot state = consensus.snapshot();
-        PreparedQuery query = resolution.resolve(
-                state, request.queryIdOrName(), request.agent().segment());
+        PreparedQuery query =
+                resolver.resolve(state, request.queryIdOrName(), request.agent().segment());
         return search.run(query, request.connect(), permissions).then(response -> {
             PreparedQueryExecuteResponse found = response.value();
             String near = order.near(query, request, state);
-            PreparedQueryExecuteResponse here = PreparedQueryExecuteResponseBuilder.from(found)
+            PreparedQueryExecuteResponse local = PreparedQueryExecuteResponseBuilder.from(found)
                     .nodes(order.ordered(found.nodes(), near, request.limit()))
                     .build();
-            if (Failover.hasInstances(here)) {
-                boolean byChance = near.isEmpty() && request.limit() <= 0;
-                return Reply.of(new RpcResponse<>(here, byChance ? response.encodings() : Encodings.NONE));
+            if (Failover.hasInstances(local)) {
+                boolean randomOrder = near.isEmpty() && request.limit() <= 0;
+                return Reply.of(new RpcResponse<>(local, randomOrder ? response.encodings() : Encodings.NONE));
             }
-            return failover.run(query, request, permissions, here).map(Responses::unshared);
+            return failover.run(query, request, permissions, local).map(Responses::unshared);
         });
     }
 }

@@ -21,13 +21,13 @@ public final class PreparedQueryList implements ServiceMethod<DCSpecificRequest,
 
     @Override
     public Reply<RpcResponse<IndexedPreparedQueries>> call(DCSpecificRequest request, Permissions permissions) {
-        boolean named = permissions.hasToken();
+        boolean hasToken = permissions.hasToken();
         return watches.read(
                 Read.listing(
                                 new ListPreparedQueries(),
                                 new QueryAclFilter(permissions.authorizer()),
-                                (seen, meta) -> new IndexedPreparedQueries(
-                                        seen.queries(), meta.filteredByAcls(named && seen.filtered())))
+                                (visible, meta) -> new IndexedPreparedQueries(
+                                        visible.queries(), meta.filteredByAcls(hasToken && visible.filtered())))
                         .allowedBy(permissions),
                 request.options());
     }

@@ -48,7 +48,7 @@ final class WebClientTest {
     }
 
     /** Responds to the next request and closes the connection. */
-    private void response(String text) {
+    private void respond(String text) {
         Thread.ofVirtual().start(() -> {
             try (Socket socket = listener.accept()) {
                 readHead(socket);
@@ -74,7 +74,7 @@ final class WebClientTest {
         "'HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\n\r\nhello'"
     })
     void readsEveryResponseFraming(String text) throws Exception {
-        response(text);
+        respond(text);
 
         WebResponse response = call();
 
@@ -94,14 +94,14 @@ final class WebClientTest {
         "'SSH-2.0-x\r\n', 'net/http: HTTP/1.x transport connection broken: malformed HTTP response \"SSH-2.0-x\"'"
     })
     void reportsMalformedResponses(String text, String reason) {
-        response(text);
+        respond(text);
 
         assertThatThrownBy(this::call).hasMessage("Get \"" + url() + "\": " + reason);
     }
 
     @Test
     void limitsTheBodySize() {
-        response("HTTP/1.1 200 OK\r\n\r\n" + "x".repeat(WebResponse.MAX_BODY_BYTES + 1));
+        respond("HTTP/1.1 200 OK\r\n\r\n" + "x".repeat(WebResponse.MAX_BODY_BYTES + 1));
 
         assertThatThrownBy(this::call).hasMessageEndingWith("response body of more than 1048576 bytes");
     }

@@ -60,8 +60,8 @@ public final class CheckList implements LocalHandler {
     private static Filter<HealthCheck> filter(Request request) {
         try {
             return Filter.compile(request.parameters().text("filter"), HealthCheckSelectors.ALL);
-        } catch (FilterException refused) {
-            throw new HttpError(500, refused.isSyntax() ? FilterException.PREFIX + refused.text() : refused.text());
+        } catch (FilterException rejected) {
+            throw new HttpError(500, rejected.isSyntax() ? FilterException.PREFIX + rejected.text() : rejected.text());
         }
     }
 

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code PUT /v1/agent/force-leave/<node>}: marks a failed member as left; http-api.md row 52. A live member refutes
+ * {@code PUT /v1/agent/force-leave/<node>}: marks a failed member as left (http-api.md row 52). A live member refutes
  * it. A server searches the LAN and WAN pools, a client only the LAN pool.
  */
 public final class ForceLeaveHandler implements Handler {

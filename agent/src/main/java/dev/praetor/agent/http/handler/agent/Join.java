@@ -12,7 +12,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.Pool;
 import java.util.List;
 
-/** {@code PUT /v1/agent/join/<address>}: joins a gossip pool through the given address; http-api.md row 50. */
+/** {@code PUT /v1/agent/join/<address>}: joins a gossip pool through the given address (http-api.md row 50). */
 public final class Join implements Handler {
 
     private final CommonParameters parameters;

@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code PUT /v1/agent/token/<target>}: sets one of the agent's ACL tokens; http-api.md row 64. */
+/** {@code PUT /v1/agent/token/<target>}: sets one of the agent's ACL tokens (http-api.md row 64). */
 public final class TokenUpdate implements Handler {
 
     private static final Logger log = LoggerFactory.getLogger("agent");

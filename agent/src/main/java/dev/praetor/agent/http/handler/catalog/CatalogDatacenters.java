@@ -20,7 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * {@code GET /v1/catalog/datacenters}: the known datacenters, nearest first; row 70. Ignores the index, wait,
+ * {@code GET /v1/catalog/datacenters}: the known datacenters, nearest first (http-api.md row 70). Ignores the index, wait,
  * datacenter and namespace. As in Consul, an error about conflicting consistency parameters is followed by the list.
  * With {@code cached}, returns the cached list while it is fresh.
  */

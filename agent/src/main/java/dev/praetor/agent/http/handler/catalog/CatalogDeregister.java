@@ -15,7 +15,7 @@ import dev.praetor.model.request.DeregisterRequestCodec;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.CatalogMethods;
 
-/** {@code PUT /v1/catalog/deregister}: removes a check, a service or a node; row 69. */
+/** {@code PUT /v1/catalog/deregister}: removes a check, a service or a node (http-api.md row 69). */
 final class CatalogDeregister implements Handler {
     private final Api api;
     private final CommonParameters common;

@@ -16,7 +16,7 @@ import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.protocol.CatalogMethods;
 
 /**
- * {@code GET /v1/catalog/gateway-services/<gateway>}: the services of a gateway; row 77. Gateways are not implemented
+ * {@code GET /v1/catalog/gateway-services/<gateway>}: the services of a gateway (http-api.md row 77). Gateways are not implemented
  * yet, so this returns Consul's response for an unknown gateway.
  */
 final class CatalogGatewayServices implements Handler {

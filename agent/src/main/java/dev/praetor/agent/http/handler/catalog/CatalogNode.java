@@ -18,7 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code GET /v1/catalog/node/<node>}: a node by name or ID with its services by ID, or null; row 75. */
+/** {@code GET /v1/catalog/node/<node>}: a node by name or ID with its services by ID, or null (http-api.md row 75). */
 final class CatalogNode {
 
     private enum Form {

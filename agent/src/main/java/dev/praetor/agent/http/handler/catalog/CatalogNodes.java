@@ -15,7 +15,7 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.RpcResponse;
 
-/** {@code GET /v1/catalog/nodes}: all nodes; row 71. Ignores a namespace and rejects a partition. */
+/** {@code GET /v1/catalog/nodes}: all nodes (http-api.md row 71). Ignores a namespace and rejects a partition. */
 final class CatalogNodes implements Handler {
     private final Api api;
     private final CommonParameters common;

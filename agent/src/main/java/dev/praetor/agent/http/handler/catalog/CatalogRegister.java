@@ -15,7 +15,7 @@ import dev.praetor.model.catalog.RegisterRequestCodec;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.CatalogMethods;
 
-/** {@code PUT /v1/catalog/register}: writes a node, a service and checks; row 68. */
+/** {@code PUT /v1/catalog/register}: writes a node, a service and checks (http-api.md row 68). */
 final class CatalogRegister implements Handler {
     private final Api api;
     private final CommonParameters common;

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code GET /v1/catalog/services}: the names of all services with the union of their tags; row 72. */
+/** {@code GET /v1/catalog/services}: the names of all services with the union of their tags (http-api.md row 72). */
 final class CatalogServices implements Handler {
     private final Api api;
     private final CommonParameters common;

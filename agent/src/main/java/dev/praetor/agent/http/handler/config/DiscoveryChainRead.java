@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** {@code GET} and {@code POST /v1/discovery-chain/<service>}: the compiled chain; rows 140, 141. */
+/** {@code GET} and {@code POST /v1/discovery-chain/<service>}: the compiled chain (http-api.md rows 140, 141). */
 final class DiscoveryChainRead implements Handler {
 
     private static final String FAILED = "Request decoding failed: ";

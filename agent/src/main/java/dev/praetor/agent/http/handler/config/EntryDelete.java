@@ -18,7 +18,7 @@ import dev.praetor.model.wire.JsonException;
 import dev.praetor.protocol.ConfigMethods;
 import java.util.Objects;
 
-/** {@code DELETE /v1/config/<kind>/<name>}; row 139. */
+/** {@code DELETE /v1/config/<kind>/<name>} (http-api.md row 139). */
 final class EntryDelete implements Handler {
 
     private static final byte[] EMPTY_OBJECT = {'{', '}'};

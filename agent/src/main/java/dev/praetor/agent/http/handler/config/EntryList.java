@@ -15,7 +15,7 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.RpcResponse;
 
-/** {@code GET /v1/config/<kind>}: the entries of a kind, by name; row 137. */
+/** {@code GET /v1/config/<kind>}: the entries of a kind, by name (http-api.md row 137). */
 final class EntryList implements Handler {
 
     private enum Form {

@@ -18,7 +18,7 @@ import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.RpcResponse;
 import java.util.Objects;
 
-/** {@code GET /v1/config/<kind>/<name>}: one entry; row 138. */
+/** {@code GET /v1/config/<kind>/<name>}: one entry (http-api.md row 138). */
 final class EntryRead implements Handler {
 
     private enum Form {

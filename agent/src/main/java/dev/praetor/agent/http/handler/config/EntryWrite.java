@@ -20,7 +20,7 @@ import dev.praetor.model.wire.JsonException;
 import dev.praetor.protocol.ConfigMethods;
 import java.util.Objects;
 
-/** {@code PUT /v1/config}: writes an entry; row 136. */
+/** {@code PUT /v1/config}: writes an entry (http-api.md row 136). */
 final class EntryWrite implements Handler {
 
     private static final String FAILED = "Request decoding failed: ";

@@ -12,7 +12,7 @@ import dev.praetor.protocol.CoordinateMethods;
 import dev.praetor.protocol.Nothing;
 
 /**
- * {@code GET /v1/coordinate/datacenters}: the coordinates of the servers in all datacenters; row 103. Ignores all
+ * {@code GET /v1/coordinate/datacenters}: the coordinates of the servers in all datacenters (http-api.md row 103). Ignores all
  * parameters.
  */
 final class CoordinateDatacenters implements Handler {

@@ -20,7 +20,7 @@ import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.InternalMethods;
 import java.util.UUID;
 
-/** {@code PUT /v1/event/fire/<name>}: broadcasts an event to all agents in a datacenter; row 94. */
+/** {@code PUT /v1/event/fire/<name>}: broadcasts an event to all agents in a datacenter (http-api.md row 94). */
 final class EventFire implements Handler {
     private final Api api;
     private final CommonParameters common;
@@ -58,8 +58,8 @@ final class EventFire implements Handler {
                 0);
         try {
             EventRules.check(event);
-        } catch (GoParseException refused) {
-            throw new HttpError(500, String.valueOf(refused.getMessage()));
+        } catch (GoParseException rejected) {
+            throw new HttpError(500, String.valueOf(rejected.getMessage()));
         }
         return event;
     }

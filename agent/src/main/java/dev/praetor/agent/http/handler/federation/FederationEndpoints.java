@@ -21,7 +21,7 @@ import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.FederationMethods;
 import java.util.List;
 
-/** {@code /v1/internal/federation-state}; rows 148 to 150. */
+/** {@code /v1/internal/federation-state} (http-api.md rows 148 to 150). */
 public final class FederationEndpoints {
 
     private static final String ONE = "/v1/internal/federation-state/";

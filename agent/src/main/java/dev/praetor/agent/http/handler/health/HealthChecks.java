@@ -12,7 +12,7 @@ import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.protocol.HealthMethods;
 
-/** {@code GET /v1/health/checks/<service>}: the checks of a service; row 79. */
+/** {@code GET /v1/health/checks/<service>}: the checks of a service (http-api.md row 79). */
 final class HealthChecks implements Handler {
     private final Api api;
     private final CommonParameters common;

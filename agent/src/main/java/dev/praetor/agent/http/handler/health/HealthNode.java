@@ -5,7 +5,7 @@ import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.NodeRead;
 import dev.praetor.protocol.HealthMethods;
 
-/** {@code GET /v1/health/node/<node>}: the checks of a node and its services; row 78. */
+/** {@code GET /v1/health/node/<node>}: the checks of a node and its services (http-api.md row 78). */
 final class HealthNode {
 
     private HealthNode() {}

@@ -111,8 +111,8 @@ final class HealthService implements Handler {
     private static void checkFilter(QueryOptions options) {
         try {
             Filter.compile(options.filter(), CheckServiceNodeSelectors.ALL);
-        } catch (FilterException refused) {
-            throw new HttpError(500, refused.text());
+        } catch (FilterException rejected) {
+            throw new HttpError(500, rejected.text());
         }
     }
 

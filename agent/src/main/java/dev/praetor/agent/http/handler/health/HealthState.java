@@ -11,7 +11,7 @@ import dev.praetor.model.request.ChecksInStateRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.HealthMethods;
 
-/** {@code GET /v1/health/state/<state>}: the checks in a state, or any; row 80. */
+/** {@code GET /v1/health/state/<state>}: the checks in a state, or any (http-api.md row 80). */
 final class HealthState implements Handler {
     private final Api api;
     private final CommonParameters common;

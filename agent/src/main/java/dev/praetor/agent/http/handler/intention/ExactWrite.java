@@ -13,7 +13,7 @@ import dev.praetor.model.intention.IntentionBuilder;
 import dev.praetor.model.intention.IntentionRequest;
 
 /**
- * {@code PUT /v1/connect/intentions/exact?source=&destination=}: writes the intention between two services; row 131.
+ * {@code PUT /v1/connect/intentions/exact?source=&destination=}: writes the intention between two services (http-api.md row 131).
  * Names in the body are ignored.
  */
 final class ExactWrite implements Handler {

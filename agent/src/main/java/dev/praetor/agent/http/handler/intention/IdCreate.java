@@ -11,7 +11,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionRequest;
 
-/** {@code POST /v1/connect/intentions}: creates an intention and returns its ID; row 127. */
+/** {@code POST /v1/connect/intentions}: creates an intention and returns its ID (http-api.md row 127). */
 final class IdCreate implements Handler {
 
     private final Api api;

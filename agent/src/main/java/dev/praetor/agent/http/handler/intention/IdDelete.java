@@ -11,7 +11,7 @@ import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionBuilder;
 import dev.praetor.model.intention.IntentionRequest;
 
-/** {@code DELETE /v1/connect/intentions/<id>}: deletes the intention with an ID; row 135. */
+/** {@code DELETE /v1/connect/intentions/<id>}: deletes the intention with an ID (http-api.md row 135). */
 final class IdDelete implements Handler {
 
     private final Api api;

@@ -9,7 +9,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.intention.IntentionQueryRequest;
 import dev.praetor.model.request.QueryOptions;
 
-/** {@code GET /v1/connect/intentions/<id>}: the intention with an ID; row 133. */
+/** {@code GET /v1/connect/intentions/<id>}: the intention with an ID (http-api.md row 133). */
 final class IdRead implements Handler {
 
     private final Api api;

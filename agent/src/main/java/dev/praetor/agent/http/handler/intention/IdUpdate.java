@@ -11,7 +11,7 @@ import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionBuilder;
 import dev.praetor.model.intention.IntentionRequest;
 
-/** {@code PUT /v1/connect/intentions/<id>}: updates an intention and returns its ID; row 134. */
+/** {@code PUT /v1/connect/intentions/<id>}: updates an intention and returns its ID (http-api.md row 134). */
 final class IdUpdate implements Handler {
 
     private final Api api;

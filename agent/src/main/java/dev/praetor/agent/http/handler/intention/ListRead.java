@@ -15,7 +15,7 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.IntentionMethods;
 import dev.praetor.protocol.RpcResponse;
 
-/** {@code GET /v1/connect/intentions}: all intentions; row 126. */
+/** {@code GET /v1/connect/intentions}: all intentions (http-api.md row 126). */
 final class ListRead implements Handler {
 
     private enum Form {

@@ -17,7 +17,7 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.KvMethods;
 
-/** {@code DELETE /v1/kv/<key>}: deletes a key, or a prefix with {@code recurse}; http-api.md row 86. */
+/** {@code DELETE /v1/kv/<key>}: deletes a key, or a prefix with {@code recurse} (http-api.md row 86). */
 final class KvDelete implements Handler {
     private final Api api;
     private final CommonParameters common;

@@ -27,7 +27,7 @@ import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 
-/** {@code GET /v1/kv/<key>}: one key, a prefix ({@code recurse}) or key names ({@code keys}); http-api.md row 84. */
+/** {@code GET /v1/kv/<key>}: one key, a prefix ({@code recurse}) or key names ({@code keys}) (http-api.md row 84). */
 final class KvGet implements Handler {
     private static final byte[] NOTHING = {};
     private static final List<Response.Header> RAW_HEADERS = List.of(

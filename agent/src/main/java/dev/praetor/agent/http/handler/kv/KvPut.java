@@ -17,7 +17,7 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.KvMethods;
 
-/** {@code PUT /v1/kv/<key>}: sets a key, or tries to with {@code cas}, {@code acquire} or {@code release}; http-api.md row 85. */
+/** {@code PUT /v1/kv/<key>}: sets a key, conditionally with {@code cas}, {@code acquire} or {@code release} (http-api.md row 85). */
 final class KvPut implements Handler {
     private final Api api;
     private final CommonParameters common;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The response of {@code GET /v1/operator/autopilot/state}; row 122. */
+/** The response of {@code GET /v1/operator/autopilot/state} (http-api.md row 122). */
 final class AutopilotStateJson {
 
     private AutopilotStateJson() {}

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** {@code /v1/operator/keyring}: lists, installs, uses and removes gossip keys; rows 114 to 117. */
+/** {@code /v1/operator/keyring}: lists, installs, uses and removes gossip keys (http-api.md rows 114 to 117). */
 final class Keyring implements Handler {
     private final Api api;
     private final CommonParameters common;

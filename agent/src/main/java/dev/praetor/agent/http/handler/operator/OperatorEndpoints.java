@@ -11,7 +11,7 @@ import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.OperatorMethods;
 import java.util.List;
 
-/** {@code /v1/operator}; rows 111 to 122. */
+/** {@code /v1/operator} (http-api.md rows 111 to 122). */
 public final class OperatorEndpoints {
     private OperatorEndpoints() {}
 

@@ -17,7 +17,7 @@ import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.OperatorMethods;
 
-/** {@code GET /v1/operator/usage}: catalog usage counts; row 118. Ignores the requested datacenter. */
+/** {@code GET /v1/operator/usage}: catalog usage counts (http-api.md row 118). Ignores the requested datacenter. */
 final class UsageRead implements Handler {
     private final Api api;
     private final CommonParameters common;

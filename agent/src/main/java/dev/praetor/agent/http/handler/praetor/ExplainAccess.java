@@ -61,8 +61,8 @@ record ExplainAccess(PraetorCalls calls) implements Handler {
         try {
             ExplainLimits.check(requests);
             requests.forEach(AccessCheck::of);
-        } catch (IllegalArgumentException wrong) {
-            throw new HttpError(400, String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw new HttpError(400, String.valueOf(e.getMessage()));
         }
     }
 

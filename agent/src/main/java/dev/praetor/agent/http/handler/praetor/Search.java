@@ -51,8 +51,8 @@ record Search(PraetorCalls calls) implements Handler {
     private static void check(String text, List<String> in, int limit, String after) {
         try {
             SearchQuery.of(text, in, limit, after);
-        } catch (IllegalArgumentException wrong) {
-            throw new HttpError(400, String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw new HttpError(400, String.valueOf(e.getMessage()));
         }
     }
 

@@ -12,7 +12,7 @@ import dev.praetor.model.query.PreparedQueryRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.QueryMethods;
 
-/** {@code POST /v1/query}: creates a prepared query and returns its ID; row 96. */
+/** {@code POST /v1/query}: creates a prepared query and returns its ID (http-api.md row 96). */
 final class QueryCreate implements Handler {
     private final Api api;
     private final CommonParameters common;

@@ -25,7 +25,7 @@ import dev.praetor.protocol.QueryMethods;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code GET /v1/query/<id or name>/execute}: the instances that a query finds; row 101. */
+/** {@code GET /v1/query/<id or name>/execute}: the instances that a query finds (http-api.md row 101). */
 final class QueryExecute implements Handler {
     private final Api api;
     private final CommonParameters common;

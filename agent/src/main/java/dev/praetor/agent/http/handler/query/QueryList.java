@@ -12,7 +12,7 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.protocol.QueryMethods;
 
-/** {@code GET /v1/query}: all queries, ordered by ID; row 97. */
+/** {@code GET /v1/query}: all queries, ordered by ID (http-api.md row 97). */
 final class QueryList implements Handler {
     private final Api api;
     private final CommonParameters common;

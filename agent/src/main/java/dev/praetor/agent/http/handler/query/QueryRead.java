@@ -11,7 +11,7 @@ import dev.praetor.model.query.PreparedQuerySpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.QueryMethods;
 
-/** {@code GET /v1/query/<id>}: one query in a list; row 98. */
+/** {@code GET /v1/query/<id>}: one query in a list (http-api.md row 98). */
 final class QueryRead implements Handler {
     private final Api api;
     private final CommonParameters common;

@@ -11,7 +11,7 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.SessionSpecificRequest;
 import dev.praetor.protocol.SessionMethods;
 
-/** {@code GET /v1/session/info/<id>}: one session in a list, or an empty list; row 90. */
+/** {@code GET /v1/session/info/<id>}: one session in a list, or an empty list (http-api.md row 90). */
 final class SessionInfo implements Handler {
     private final Api api;
     private final CommonParameters common;

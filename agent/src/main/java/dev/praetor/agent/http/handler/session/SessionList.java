@@ -11,7 +11,7 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.SessionSpecificRequest;
 import dev.praetor.protocol.SessionMethods;
 
-/** {@code GET /v1/session/list}: all sessions, ordered by ID; row 92. */
+/** {@code GET /v1/session/list}: all sessions, ordered by ID (http-api.md row 92). */
 final class SessionList implements Handler {
     private final Api api;
     private final CommonParameters common;

@@ -11,7 +11,7 @@ import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.SessionMethods;
 
-/** {@code GET /v1/session/node/<node>}: the sessions of a node, ordered by ID; row 91. */
+/** {@code GET /v1/session/node/<node>}: the sessions of a node, ordered by ID (http-api.md row 91). */
 final class SessionNode implements Handler {
     private final Api api;
     private final CommonParameters common;

@@ -13,7 +13,7 @@ import dev.praetor.model.session.Session;
 import dev.praetor.protocol.SessionMethods;
 import java.util.List;
 
-/** {@code PUT /v1/session/renew/<id>}: restarts the session's TTL; row 89. */
+/** {@code PUT /v1/session/renew/<id>}: restarts the session's TTL (http-api.md row 89). */
 final class SessionRenew implements Handler {
     private final Api api;
     private final CommonParameters common;

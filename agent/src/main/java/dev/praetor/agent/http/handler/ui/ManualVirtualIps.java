@@ -16,7 +16,7 @@ import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.SidecarMethods;
 
-/** {@code PUT /v1/internal/service-virtual-ip}: replaces a service's manual virtual IPs; row 160. */
+/** {@code PUT /v1/internal/service-virtual-ip}: replaces a service's manual virtual IPs (http-api.md row 160). */
 record ManualVirtualIps(Api api) implements Handler {
 
     @Override

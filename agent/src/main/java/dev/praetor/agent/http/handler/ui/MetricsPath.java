@@ -13,7 +13,7 @@ import java.util.Set;
 final class MetricsPath {
 
     /** The default allowlist for Prometheus. */
-    private static final List<String> OF_PROMETHEUS = List.of("/api/v1/query", "/api/v1/query_range");
+    private static final List<String> PROMETHEUS_ALLOWLIST = List.of("/api/v1/query", "/api/v1/query_range");
 
     private final String base;
     private final Set<String> allowed;
@@ -42,7 +42,7 @@ final class MetricsPath {
     static MetricsPath of(String base, UiConfig ui) {
         List<String> allowed = ui.metricsProxy().pathAllowlist();
         return new MetricsPath(
-                base, allowed.isEmpty() && ui.metricsProvider().equals("prometheus") ? OF_PROMETHEUS : allowed);
+                base, allowed.isEmpty() && ui.metricsProvider().equals("prometheus") ? PROMETHEUS_ALLOWLIST : allowed);
     }
 
     /** Resolves the decoded path suffix of a request. */

@@ -13,7 +13,7 @@ import dev.praetor.model.request.ServiceDumpRequest;
 import dev.praetor.protocol.InternalMethods;
 
 /**
- * {@code GET /v1/internal/ui/exported-services}: the services exported to a peer; row 154. Always empty until peering
+ * {@code GET /v1/internal/ui/exported-services}: the services exported to a peer (http-api.md row 154). Always empty until peering
  * is implemented.
  */
 final class UiExportedServices implements Handler {

@@ -37,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code GET /v1/internal/ui/metrics-proxy/<path>}: proxies web UI requests to the metrics server; row 159. Responses
+ * {@code GET /v1/internal/ui/metrics-proxy/<path>}: proxies web UI requests to the metrics server (http-api.md row 159). Responses
  * are streamed, up to 8 MiB. The client's token is not forwarded. Returns 502 if the server is unreachable. The HTTP
  * client is created on first use.
  */
@@ -90,7 +90,7 @@ final class UiMetricsProxy implements LocalHandler {
         try {
             HttpRequest.newBuilder().setHeader(header.name(), header.value());
             return true;
-        } catch (IllegalArgumentException refused) {
+        } catch (IllegalArgumentException rejected) {
             log.atWarn().addKeyValue("name", header.name()).log("header of ui_config.metrics_proxy cannot be set");
             return false;
         }

@@ -18,7 +18,7 @@ import dev.praetor.protocol.InternalMethods;
 import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 
-/** {@code GET /v1/internal/ui/node/<name>}: a node with its services and checks, or 404; row 152. */
+/** {@code GET /v1/internal/ui/node/<name>}: a node with its services and checks, or 404 (http-api.md row 152). */
 final class UiNode implements Handler {
     private final Api api;
     private final CommonParameters common;

@@ -15,7 +15,7 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.InternalMethods;
 import dev.praetor.protocol.RpcResponse;
 
-/** {@code GET /v1/internal/ui/nodes}: all nodes with their services and checks; row 151. */
+/** {@code GET /v1/internal/ui/nodes}: all nodes with their services and checks (http-api.md row 151). */
 final class UiNodes implements Handler {
     private final Api api;
     private final CommonParameters common;

@@ -16,7 +16,7 @@ import dev.praetor.protocol.InternalMethods;
 import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 
-/** {@code GET /v1/internal/ui/services}: summaries of all services; row 153. A filter applies to their instances. */
+/** {@code GET /v1/internal/ui/services}: summaries of all services (http-api.md row 153). A filter applies to their instances. */
 final class UiServices implements Handler {
     private final Api api;
     private final CommonParameters common;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Hashes that a real Consul 1.21.4 showed for the same registrations; the first one is in the tests of its Go client too. */
+/** The expected hashes come from Consul 1.21.4. The first also appears in the tests of Consul's Go client. */
 class ServiceHashTest {
 
     private static AgentServiceBuilder named(String name) {

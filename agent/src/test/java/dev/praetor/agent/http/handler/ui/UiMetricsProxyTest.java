@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** http-api.md row 159. */
+/** Covers http-api.md row 159. */
 class UiMetricsProxyTest {
 
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
@@ -36,7 +36,7 @@ class UiMetricsProxyTest {
     @BeforeEach
     void start() throws IOException {
         metrics = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        metrics.createContext("/", UiMetricsProxyTest::response);
+        metrics.createContext("/", UiMetricsProxyTest::respond);
         metrics.start();
         config = config(true);
         calls = new InternalCalls(new Routes()
@@ -68,7 +68,7 @@ class UiMetricsProxyTest {
         executor.shutdownNow();
     }
 
-    private static void response(HttpExchange exchange) throws IOException {
+    private static void respond(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().toString();
         byte[] body = path.contains("large")
                 ? new byte[9 << 20]

@@ -19,17 +19,17 @@ public final class BindingRuleCreateCommand implements Command {
 
     static final String META = "Also shows each binding rule's Raft indexes.";
 
-    private final FlagSet own = new FlagSet();
+    private final FlagSet flags = new FlagSet();
     private final Setting<String> method =
-            own.string("method", "", "Name of the auth method that the rule belongs to. Required.");
+            flags.string("method", "", "Name of the auth method that the rule belongs to. Required.");
     private final BindingFlags binding =
-            new BindingFlags(own, "Type of grant: service, node, role, policy or templated-policy.");
-    private final AclOutput output = new AclOutput(own, META);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+            new BindingFlags(flags, "Type of grant: service, node, role, policy or templated-policy.");
+    private final AclOutput output = new AclOutput(flags, META);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, this::check, this::create);
+        return runner.run(arguments, terminal, this::check, this::create);
     }
 
     private void check(List<String> arguments) throws AclFailure {
@@ -56,7 +56,7 @@ public final class BindingRuleCreateCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl binding-rule create [options]
 
               Creates a binding rule for an auth method. Logins that match the selector

@@ -11,13 +11,13 @@ import java.util.List;
 /** {@code acl binding-rule delete}. */
 public final class BindingRuleDeleteCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final BindingRuleId id = new BindingRuleId(own, "delete");
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final FlagSet flags = new FlagSet();
+    private final BindingRuleId id = new BindingRuleId(flags, "delete");
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, rest -> id.require("Must specify the -id parameter"), this::delete);
+        return runner.run(arguments, terminal, rest -> id.require("Must specify the -id parameter"), this::delete);
     }
 
     private void delete(AclAgent agent) throws AclFailure {
@@ -28,7 +28,7 @@ public final class BindingRuleDeleteCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl binding-rule delete -id ID [options]
 
               Deletes a binding rule. Existing tokens keep the permissions that it granted.\

@@ -14,14 +14,14 @@ import java.util.List;
 /** {@code acl binding-rule list}. */
 public final class BindingRuleListCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> method = own.string("method", "", "Lists only the rules of this auth method.");
-    private final AclOutput output = new AclOutput(own, BindingRuleCreateCommand.META);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> method = flags.string("method", "", "Lists only the rules of this auth method.");
+    private final AclOutput output = new AclOutput(flags, BindingRuleCreateCommand.META);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, this::list);
+        return runner.run(arguments, terminal, this::list);
     }
 
     private void list(AclAgent agent) throws AclFailure {
@@ -34,7 +34,7 @@ public final class BindingRuleListCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl binding-rule list [options]
 
               Lists binding rules, optionally for a single auth method.\

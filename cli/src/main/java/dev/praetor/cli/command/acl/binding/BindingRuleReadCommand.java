@@ -12,14 +12,14 @@ import java.util.List;
 /** {@code acl binding-rule read}. */
 public final class BindingRuleReadCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final BindingRuleId id = new BindingRuleId(own, "read");
-    private final AclOutput output = new AclOutput(own, BindingRuleCreateCommand.META);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final FlagSet flags = new FlagSet();
+    private final BindingRuleId id = new BindingRuleId(flags, "read");
+    private final AclOutput output = new AclOutput(flags, BindingRuleCreateCommand.META);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, rest -> id.require("Must specify the -id parameter."), this::read);
+        return runner.run(arguments, terminal, rest -> id.require("Must specify the -id parameter."), this::read);
     }
 
     private void read(AclAgent agent) throws AclFailure {
@@ -32,7 +32,7 @@ public final class BindingRuleReadCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl binding-rule read -id ID [options]
 
               Shows a binding rule. The ID can be shortened to a unique prefix.\

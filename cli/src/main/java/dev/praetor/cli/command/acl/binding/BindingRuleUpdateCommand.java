@@ -17,20 +17,20 @@ import org.jspecify.annotations.Nullable;
 /** {@code acl binding-rule update}. */
 public final class BindingRuleUpdateCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final BindingRuleId id = new BindingRuleId(own, "update");
+    private final FlagSet flags = new FlagSet();
+    private final BindingRuleId id = new BindingRuleId(flags, "update");
     private final BindingFlags binding =
-            new BindingFlags(own, "Type of grant: service, node, role, policy or templated-policy.");
-    private final Setting<Boolean> replaces = own.bool(
+            new BindingFlags(flags, "Type of grant: service, node, role, policy or templated-policy.");
+    private final Setting<Boolean> replaces = flags.bool(
             "no-merge",
             "Replaces the whole rule instead of merging. Omitted fields are cleared; the ID and auth "
                     + "method are kept.");
-    private final AclOutput output = new AclOutput(own, BindingRuleCreateCommand.META);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final AclOutput output = new AclOutput(flags, BindingRuleCreateCommand.META);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(
+        return runner.run(
                 arguments,
                 terminal,
                 rest -> id.require("Cannot update a binding rule without specifying the -id parameter"),
@@ -76,7 +76,7 @@ public final class BindingRuleUpdateCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl binding-rule update -id ID [options]
 
               Updates a binding rule. Fields that you omit keep their values, unless you

@@ -19,18 +19,18 @@ public final class AuthMethodCreateCommand implements Command {
 
     static final String META = "Also shows the auth method's Raft indexes.";
 
-    private final FlagSet own = new FlagSet();
+    private final FlagSet flags = new FlagSet();
     private final Setting<String> type =
-            own.string("type", "", "Type of the auth method: kubernetes, jwt or aws-iam. Required.");
-    private final Setting<String> name = own.string("name", "", "Name of the auth method. Required.");
+            flags.string("type", "", "Type of the auth method: kubernetes, jwt or aws-iam. Required.");
+    private final Setting<String> name = flags.string("name", "", "Name of the auth method. Required.");
     private final AuthMethodFlags fields = new AuthMethodFlags(
-            own, "Auth method configuration as JSON. Use @FILE to read a file, or - for standard input.");
-    private final AclOutput output = new AclOutput(own, META);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+            flags, "Auth method configuration as JSON. Use @FILE to read a file, or - for standard input.");
+    private final AclOutput output = new AclOutput(flags, META);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, this::check, this::create);
+        return runner.run(arguments, terminal, this::check, this::create);
     }
 
     private void check(List<String> arguments) throws AclFailure {
@@ -69,7 +69,7 @@ public final class AuthMethodCreateCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl auth-method create -name NAME -type TYPE [options]
 
               Creates an auth method, which lets clients log in with a credential from

@@ -12,13 +12,13 @@ import java.util.List;
 /** {@code acl auth-method delete}. */
 public final class AuthMethodDeleteCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> name = own.string("name", "", "Name of the auth method to delete.");
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> name = flags.string("name", "", "Name of the auth method to delete.");
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, rest -> AuthMethodReadCommand.requireName(name), this::delete);
+        return runner.run(arguments, terminal, rest -> AuthMethodReadCommand.requireName(name), this::delete);
     }
 
     private void delete(AclAgent agent) throws AclFailure {
@@ -28,7 +28,7 @@ public final class AuthMethodDeleteCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl auth-method delete -name NAME [options]
 
               Deletes an auth method, its binding rules and all tokens that it issued.\

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** {@code acl auth-method read}. */
 public final class AuthMethodReadCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> name = own.string("name", "", "Name of the auth method to show.");
-    private final AclOutput output = new AclOutput(own, AuthMethodCreateCommand.META);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> name = flags.string("name", "", "Name of the auth method to show.");
+    private final AclOutput output = new AclOutput(flags, AuthMethodCreateCommand.META);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     static Target target(String name) {
         return new Target("/v1/acl/auth-method/", name);
@@ -34,7 +34,7 @@ public final class AuthMethodReadCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, rest -> requireName(name), this::read);
+        return runner.run(arguments, terminal, rest -> requireName(name), this::read);
     }
 
     private void read(AclAgent agent) throws AclFailure {
@@ -48,7 +48,7 @@ public final class AuthMethodReadCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl auth-method read -name NAME [options]
 
               Shows an auth method and its configuration.\

@@ -18,22 +18,22 @@ import org.jspecify.annotations.Nullable;
 /** {@code acl auth-method update}. */
 public final class AuthMethodUpdateCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> name = own.string("name", "", "Name of the auth method to update.");
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> name = flags.string("name", "", "Name of the auth method to update.");
     private final AuthMethodFlags fields = new AuthMethodFlags(
-            own,
+            flags,
             "New configuration as JSON, which replaces the current one. Use @FILE to read a file, or - "
                     + "for standard input.");
-    private final Setting<Boolean> replaces = own.bool(
+    private final Setting<Boolean> replaces = flags.bool(
             "no-merge",
             "Replaces the whole auth method instead of merging. Omitted fields are cleared; the name and "
                     + "type are kept.");
-    private final AclOutput output = new AclOutput(own, AuthMethodCreateCommand.META);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final AclOutput output = new AclOutput(flags, AuthMethodCreateCommand.META);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, this::check, this::update);
+        return runner.run(arguments, terminal, this::check, this::update);
     }
 
     private void check(List<String> arguments) throws AclFailure {
@@ -80,7 +80,7 @@ public final class AuthMethodUpdateCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl auth-method update -name NAME [options]
 
               Updates an auth method. Fields that you omit keep their values, unless you

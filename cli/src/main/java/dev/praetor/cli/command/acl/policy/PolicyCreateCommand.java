@@ -27,17 +27,17 @@ public final class PolicyCreateCommand implements Command {
     static final String DATACENTERS =
             "Datacenter that the policy should be valid within. This flag may be specified multiple times";
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> name = own.string("name", "", "The new policy's name. This flag is required.");
-    private final Setting<String> description = own.string("description", "", "A description of the policy");
-    private final Setting<String> rules = own.string("rules", "", RULES);
-    private final Setting<List<String>> datacenters = own.list("valid-datacenter", DATACENTERS);
-    private final AclOutput output = new AclOutput(own, META);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> name = flags.string("name", "", "The new policy's name. This flag is required.");
+    private final Setting<String> description = flags.string("description", "", "A description of the policy");
+    private final Setting<String> rules = flags.string("rules", "", RULES);
+    private final Setting<List<String>> datacenters = flags.list("valid-datacenter", DATACENTERS);
+    private final AclOutput output = new AclOutput(flags, META);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, rest -> AclFailure.requireFlag("name", name.get()), this::create);
+        return runner.run(arguments, terminal, rest -> AclFailure.requireFlag("name", name.get()), this::create);
     }
 
     private void create(AclAgent agent) throws AclFailure {
@@ -60,7 +60,7 @@ public final class PolicyCreateCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl policy create -name NAME [options]
 
               Creates an ACL policy. Pass the rules inline, as @FILE, or as - to read them

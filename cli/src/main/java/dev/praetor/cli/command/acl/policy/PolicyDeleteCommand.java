@@ -12,13 +12,13 @@ import java.util.List;
 /** {@code acl policy delete}. */
 public final class PolicyDeleteCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final PolicySelector choice = new PolicySelector(own, "delete", "Name of the policy to delete.");
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final FlagSet flags = new FlagSet();
+    private final PolicySelector choice = new PolicySelector(flags, "delete", "Name of the policy to delete.");
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, rest -> choice.requireOne(), this::delete);
+        return runner.run(arguments, terminal, rest -> choice.requireOne(), this::delete);
     }
 
     private void delete(AclAgent agent) throws AclFailure {
@@ -29,7 +29,7 @@ public final class PolicyDeleteCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl policy delete [options] -id POLICY
 
               Deletes the policy selected by -id or -name. Tokens and roles that use it lose

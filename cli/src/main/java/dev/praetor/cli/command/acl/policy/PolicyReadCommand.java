@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 /** {@code acl policy read}. */
 public final class PolicyReadCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final PolicySelector choice = new PolicySelector(own, "read", "Name of the policy to show.");
-    private final AclOutput output = new AclOutput(own, PolicyCreateCommand.META);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final FlagSet flags = new FlagSet();
+    private final PolicySelector choice = new PolicySelector(flags, "read", "Name of the policy to show.");
+    private final AclOutput output = new AclOutput(flags, PolicyCreateCommand.META);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, rest -> choice.requireOne(), this::read);
+        return runner.run(arguments, terminal, rest -> choice.requireOne(), this::read);
     }
 
     private void read(AclAgent agent) throws AclFailure {
@@ -46,7 +46,7 @@ public final class PolicyReadCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl policy read [options] POLICY
 
               Shows a policy and its rules. Select it by -name, or by -id with the ID or a

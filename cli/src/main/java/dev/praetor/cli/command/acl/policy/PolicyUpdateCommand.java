@@ -20,20 +20,20 @@ import org.jspecify.annotations.Nullable;
 /** {@code acl policy update}. */
 public final class PolicyUpdateCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
+    private final FlagSet flags = new FlagSet();
     private final PolicySelector choice =
-            new PolicySelector(own, "update", "Name of the policy to update, or its new name if -id is given.");
-    private final Setting<String> description = own.string("description", "", "A description of the policy");
-    private final Setting<String> rules = own.string("rules", "", PolicyCreateCommand.RULES);
-    private final Setting<List<String>> datacenters = own.list("valid-datacenter", PolicyCreateCommand.DATACENTERS);
-    private final Setting<Boolean> replaces = own.bool(
+            new PolicySelector(flags, "update", "Name of the policy to update, or its new name if -id is given.");
+    private final Setting<String> description = flags.string("description", "", "A description of the policy");
+    private final Setting<String> rules = flags.string("rules", "", PolicyCreateCommand.RULES);
+    private final Setting<List<String>> datacenters = flags.list("valid-datacenter", PolicyCreateCommand.DATACENTERS);
+    private final Setting<Boolean> replaces = flags.bool(
             "no-merge", "Replaces the whole policy instead of merging. Omitted fields are cleared; the ID is kept.");
-    private final AclOutput output = new AclOutput(own, PolicyCreateCommand.META);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final AclOutput output = new AclOutput(flags, PolicyCreateCommand.META);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, rest -> choice.requireOne(), this::update);
+        return runner.run(arguments, terminal, rest -> choice.requireOne(), this::update);
     }
 
     private void update(AclAgent agent) throws AclFailure {
@@ -77,7 +77,7 @@ public final class PolicyUpdateCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl policy update [options]
 
               Updates the policy selected by -id or by its current -name. Fields that you

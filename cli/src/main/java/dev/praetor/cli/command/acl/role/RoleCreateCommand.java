@@ -21,16 +21,16 @@ public final class RoleCreateCommand implements Command {
 
     static final String META = "Also shows the role's hash and Raft indexes.";
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> name = own.string("name", "", "Name of the role. Required.");
-    private final Setting<String> description = own.string("description", "", "Description of the role.");
-    private final GrantFlags grants = GrantFlags.ofRole(own);
-    private final AclOutput output = new AclOutput(own, META);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> name = flags.string("name", "", "Name of the role. Required.");
+    private final Setting<String> description = flags.string("description", "", "Description of the role.");
+    private final GrantFlags grants = GrantFlags.ofRole(flags);
+    private final AclOutput output = new AclOutput(flags, META);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, this::check, this::create);
+        return runner.run(arguments, terminal, this::check, this::create);
     }
 
     private void check(List<String> arguments) throws AclFailure {
@@ -52,7 +52,7 @@ public final class RoleCreateCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl role create -name NAME [options]
 
               Creates an ACL role. Every token with the role gets the role's policies and

@@ -19,14 +19,14 @@ public final class RoleDeleteCommand implements Command {
 
     private static final String UNKNOWN = "Error determining role ID";
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> id = own.string("id", "", "ID of the role to delete. A unique prefix is accepted.");
-    private final Setting<String> name = own.string("name", "", "Name of the role to delete.");
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> id = flags.string("id", "", "ID of the role to delete. A unique prefix is accepted.");
+    private final Setting<String> name = flags.string("name", "", "Name of the role to delete.");
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, this::check, this::delete);
+        return runner.run(arguments, terminal, this::check, this::delete);
     }
 
     private void check(List<String> arguments) throws AclFailure {
@@ -52,7 +52,7 @@ public final class RoleDeleteCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl role delete [options] -id ROLE
 
               Deletes the role selected by -id or -name. Tokens that use it lose its

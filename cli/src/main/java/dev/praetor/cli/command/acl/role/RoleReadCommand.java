@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
 /** {@code acl role read}. */
 public final class RoleReadCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> id = own.string("id", "", "ID of the role to show. A unique prefix is accepted.");
-    private final Setting<String> name = own.string("name", "", "Name of the role to show.");
-    private final AclOutput output = new AclOutput(own, RoleCreateCommand.META);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> id = flags.string("id", "", "ID of the role to show. A unique prefix is accepted.");
+    private final Setting<String> name = flags.string("name", "", "Name of the role to show.");
+    private final AclOutput output = new AclOutput(flags, RoleCreateCommand.META);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, this::check, this::read);
+        return runner.run(arguments, terminal, this::check, this::read);
     }
 
     private void check(List<String> arguments) throws AclFailure {
@@ -49,7 +49,7 @@ public final class RoleReadCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl role read [options] ROLE
 
               Shows a role. Select it by -name, or by -id with the ID or a unique prefix.

@@ -25,15 +25,15 @@ import org.jspecify.annotations.Nullable;
 /** {@code acl role update}. */
 public final class RoleUpdateCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> id = own.string("id", "", "ID of the role to update. A unique prefix is accepted.");
-    private final Setting<String> name = own.string("name", "", "New name of the role.");
-    private final Setting<String> description = own.string("description", "", "Description of the role.");
-    private final LinkFlags policies = GrantFlags.links(own, "role", AclKind.POLICY);
-    private final Setting<List<String>> services = GrantFlags.services(own, "role");
-    private final Setting<List<String>> nodes = GrantFlags.nodes(own, "role");
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> id = flags.string("id", "", "ID of the role to update. A unique prefix is accepted.");
+    private final Setting<String> name = flags.string("name", "", "New name of the role.");
+    private final Setting<String> description = flags.string("description", "", "Description of the role.");
+    private final LinkFlags policies = GrantFlags.links(flags, "role", AclKind.POLICY);
+    private final Setting<List<String>> services = GrantFlags.services(flags, "role");
+    private final Setting<List<String>> nodes = GrantFlags.nodes(flags, "role");
     private final TemplateChanges templates = new TemplateChanges(
-            own,
+            flags,
             new TemplateChanges.Usages(
                     "Templated policy to add to the role's current ones. Set its variables with -var.",
                     "Like `-append-templated-policy`, but reads the policies and their variables from a file.",
@@ -41,14 +41,14 @@ public final class RoleUpdateCommand implements Command {
                     "Like `-replace-templated-policy`, but reads the policies and their variables from a file.",
                     "-append-templated-policy or -replace-templated-policy flag",
                     ""));
-    private final Setting<Boolean> replaces = own.bool(
+    private final Setting<Boolean> replaces = flags.bool(
             "no-merge", "Replaces the whole role instead of merging. Omitted fields are cleared; the ID is kept.");
-    private final AclOutput output = new AclOutput(own, RoleCreateCommand.META);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final AclOutput output = new AclOutput(flags, RoleCreateCommand.META);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, this::check, this::update);
+        return runner.run(arguments, terminal, this::check, this::update);
     }
 
     private void check(List<String> arguments) throws AclFailure {
@@ -115,7 +115,7 @@ public final class RoleUpdateCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl role update [options]
 
               Updates the role selected by -id. The given policies and identities are added

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 /** {@code acl templated-policy list}. */
 public final class TemplatedPolicyListCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final TemplateOutput output = new TemplateOutput(own);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final FlagSet flags = new FlagSet();
+    private final TemplateOutput output = new TemplateOutput(flags);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, this::list);
+        return runner.run(arguments, terminal, this::list);
     }
 
     private void list(AclAgent agent) throws AclFailure {
@@ -33,7 +33,7 @@ public final class TemplatedPolicyListCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl templated-policy list [options]
 
               Lists the templated policies: built-in policies for common cases that take a

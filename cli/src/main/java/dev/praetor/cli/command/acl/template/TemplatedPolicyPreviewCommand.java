@@ -21,18 +21,18 @@ import org.jspecify.annotations.Nullable;
 /** {@code acl templated-policy preview}. */
 public final class TemplatedPolicyPreviewCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
+    private final FlagSet flags = new FlagSet();
     private final Setting<String> name =
-            own.string("name", "", "Templated policy to render. Set its variables with -var.");
+            flags.string("name", "", "Templated policy to render. Set its variables with -var.");
     private final Setting<String> file =
-            own.string("file", "", "HCL or JSON file that contains one templated policy and its variables.");
-    private final Setting<List<String>> variables = GrantFlags.variables(own, "-name flag");
-    private final AclOutput output = new AclOutput(own);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+            flags.string("file", "", "HCL or JSON file that contains one templated policy and its variables.");
+    private final Setting<List<String>> variables = GrantFlags.variables(flags, "-name flag");
+    private final AclOutput output = new AclOutput(flags);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, this::check, this::show);
+        return runner.run(arguments, terminal, this::check, this::show);
     }
 
     private void check(List<String> arguments) throws AclFailure {
@@ -65,7 +65,7 @@ public final class TemplatedPolicyPreviewCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl templated-policy preview [options]
 
               Shows the policy that a templated policy generates for the given variables.

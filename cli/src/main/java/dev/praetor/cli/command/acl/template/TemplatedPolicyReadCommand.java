@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
 /** {@code acl templated-policy read}. */
 public final class TemplatedPolicyReadCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final Setting<String> name = own.string("name", "", "Name of the templated policy to show.");
-    private final Setting<Boolean> meta = own.bool("meta", "Also shows the variable schema and the raw template.");
-    private final TemplateOutput output = new TemplateOutput(own);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> name = flags.string("name", "", "Name of the templated policy to show.");
+    private final Setting<Boolean> meta = flags.bool("meta", "Also shows the variable schema and the raw template.");
+    private final TemplateOutput output = new TemplateOutput(flags);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, this::check, this::read);
+        return runner.run(arguments, terminal, this::check, this::read);
     }
 
     private void check(List<String> arguments) throws AclFailure {
@@ -72,7 +72,7 @@ public final class TemplatedPolicyReadCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl templated-policy read [options] TEMPLATED_POLICY
 
               Shows the description, variables and a usage example of the templated policy

@@ -16,15 +16,16 @@ import java.util.Map;
 /** {@code acl token clone}. */
 public final class TokenCloneCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final AccessorFlags accessor = new AccessorFlags(own, "clone", " Use 'anonymous' for the anonymous token.");
-    private final Setting<String> description = own.string("description", "", "Description of the new token.");
-    private final AclOutput output = new AclOutput(own);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final FlagSet flags = new FlagSet();
+    private final AccessorFlags accessor =
+            new AccessorFlags(flags, "clone", " Use 'anonymous' for the anonymous token.");
+    private final Setting<String> description = flags.string("description", "", "Description of the new token.");
+    private final AclOutput output = new AclOutput(flags);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(
+        return runner.run(
                 arguments,
                 terminal,
                 rest -> accessor.requireOne(
@@ -48,7 +49,7 @@ public final class TokenCloneCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl token clone [options]
 
               Creates a token with the same permissions as an existing one, but with a new

@@ -11,13 +11,13 @@ import java.util.List;
 /** {@code acl token delete}. */
 public final class TokenDeleteCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final AccessorFlags accessor = new AccessorFlags(own, "delete", "");
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final FlagSet flags = new FlagSet();
+    private final AccessorFlags accessor = new AccessorFlags(flags, "delete", "");
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(
+        return runner.run(
                 arguments,
                 terminal,
                 rest -> accessor.requireOne(
@@ -35,7 +35,7 @@ public final class TokenDeleteCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl token delete [options] -accessor-id TOKEN
 
               Deletes an ACL token. Requests that use it are rejected from then on.\

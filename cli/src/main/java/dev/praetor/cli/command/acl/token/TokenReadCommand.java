@@ -16,18 +16,18 @@ import java.util.List;
 /** {@code acl token read}. */
 public final class TokenReadCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final AccessorFlags accessor = new AccessorFlags(own, "read", "");
+    private final FlagSet flags = new FlagSet();
+    private final AccessorFlags accessor = new AccessorFlags(flags, "read", "");
     private final Setting<Boolean> self =
-            own.bool("self", "Shows the token that this command authenticates with. Replaces -accessor-id.");
+            flags.bool("self", "Shows the token that this command authenticates with. Replaces -accessor-id.");
     private final Setting<Boolean> expanded =
-            own.bool("expanded", "Also shows the rules of the token's policies, roles and identities.");
-    private final AclOutput output = new AclOutput(own, "Also shows the token's hash and Raft indexes.");
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+            flags.bool("expanded", "Also shows the rules of the token's policies, roles and identities.");
+    private final AclOutput output = new AclOutput(flags, "Also shows the token's hash and Raft indexes.");
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(arguments, terminal, this::read);
+        return runner.run(arguments, terminal, this::read);
     }
 
     private void check(Terminal terminal) throws AclFailure {
@@ -62,7 +62,7 @@ public final class TokenReadCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl token read [options] -accessor-id TOKENID
 
               Shows an ACL token, including its secret. The accessor ID can be a unique

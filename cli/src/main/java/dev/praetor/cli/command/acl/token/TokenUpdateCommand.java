@@ -22,18 +22,18 @@ import org.jspecify.annotations.Nullable;
 /** {@code acl token update}. */
 public final class TokenUpdateCommand implements Command {
 
-    private final FlagSet own = new FlagSet();
-    private final AccessorFlags accessor = new AccessorFlags(own, "update", "");
-    private final Setting<String> description = own.string("description", "", "Description of the token.");
+    private final FlagSet flags = new FlagSet();
+    private final AccessorFlags accessor = new AccessorFlags(flags, "update", "");
+    private final Setting<String> description = flags.string("description", "", "Description of the token.");
     private final LinkChanges policies =
-            new LinkChanges(own, AclKind.POLICY, "policies", "ID of a policy to add to the token");
-    private final LinkChanges roles = new LinkChanges(own, AclKind.ROLE, "roles", "ID of a role to add to the token");
+            new LinkChanges(flags, AclKind.POLICY, "policies", "ID of a policy to add to the token");
+    private final LinkChanges roles = new LinkChanges(flags, AclKind.ROLE, "roles", "ID of a role to add to the token");
     private final IdentityChanges services = new IdentityChanges(
-            own, "service", Identities::services, GrantFlags.services(own, "token"), Identities.SERVICE_USAGE);
-    private final IdentityChanges nodes =
-            new IdentityChanges(own, "node", Identities::nodes, GrantFlags.nodes(own, "token"), Identities.NODE_USAGE);
+            flags, "service", Identities::services, GrantFlags.services(flags, "token"), Identities.SERVICE_USAGE);
+    private final IdentityChanges nodes = new IdentityChanges(
+            flags, "node", Identities::nodes, GrantFlags.nodes(flags, "token"), Identities.NODE_USAGE);
     private final TemplateChanges templates = new TemplateChanges(
-            own,
+            flags,
             new TemplateChanges.Usages(
                     "Templated policy to add to the token's current ones. Set its variables with -var.",
                     "Like `-append-templated-policy`, but reads the policies and their variables from a file.",
@@ -41,12 +41,12 @@ public final class TokenUpdateCommand implements Command {
                     "Like `-replace-templated-policy`, but reads the policies and their variables from a file.",
                     "-append-templated-policy or -replace-templated-policy flag",
                     "-"));
-    private final AclOutput output = new AclOutput(own, TokenCreateCommand.META);
-    private final AclCommandRunner steps = new AclCommandRunner(own);
+    private final AclOutput output = new AclOutput(flags, TokenCreateCommand.META);
+    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return steps.run(
+        return runner.run(
                 arguments,
                 terminal,
                 rest -> accessor.requireOne(
@@ -80,7 +80,7 @@ public final class TokenUpdateCommand implements Command {
 
     @Override
     public String help() {
-        return steps.help("""
+        return runner.help("""
             Usage: praetor acl token update [options]
 
               Updates an ACL token. The -append flags add to the token's current grants, and
