@@ -26,10 +26,10 @@ record CheckHttpRequest(
         String body,
         @Nullable String referer) {
 
-    private static final Set<String> NAMED_ONCE = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private static final Set<String> MANAGED_HEADERS = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
     static {
-        NAMED_ONCE.addAll(List.of("Host", "Content-Length", "Connection", "Transfer-Encoding"));
+        MANAGED_HEADERS.addAll(List.of("Host", "Content-Length", "Connection", "Transfer-Encoding"));
     }
 
     /**
@@ -84,7 +84,7 @@ record CheckHttpRequest(
     }
 
     private static void append(StringBuilder head, String name, List<String> values) {
-        if (!NAMED_ONCE.contains(name)) {
+        if (!MANAGED_HEADERS.contains(name)) {
             values.forEach(value -> append(head, name, value));
         }
     }
@@ -103,10 +103,14 @@ record CheckHttpRequest(
      * HEAD become GET.
      */
     CheckHttpRequest redirected(int code, String location) {
-        boolean same = code == 307 || code == 308;
-        boolean keepsMethod = same || method.equals("HEAD");
+        boolean keepsBody = code == 307 || code == 308;
+        boolean keepsMethod = keepsBody || method.equals("HEAD");
         return new CheckHttpRequest(
-                keepsMethod ? method : "GET", location, sameSite(location) ? headers : safe(), same ? body : "", url);
+                keepsMethod ? method : "GET",
+                location,
+                sameSite(location) ? headers : headersWithoutCredentials(),
+                keepsBody ? body : "",
+                url);
     }
 
     private boolean sameSite(String location) {
@@ -120,7 +124,7 @@ record CheckHttpRequest(
     }
 
     /** Returns the headers without credentials, for a redirect to another site. */
-    private Map<String, List<String>> safe() {
+    private Map<String, List<String>> headersWithoutCredentials() {
         Map<String, List<String>> kept = new TreeMap<>(headers);
         for (String name : new ArrayList<>(kept.keySet())) {
             if (Set.of("authorization", "cookie", "cookie2", "www-authenticate", "x-consul-token", "host")

@@ -24,19 +24,19 @@ final class BootstrapEntryRules {
     static List<ConfigEntry> read(List<Map<String, Object>> given, List<String> warnings) throws ConfigException {
         List<ConfigEntry> entries = new ArrayList<>();
         Map<List<String>, Integer> places = new HashMap<>();
-        for (int place = 0; place < given.size(); place++) {
+        for (int position = 0; position < given.size(); position++) {
             ConfigEntry entry;
             try {
-                entry = EntryRules.checked(EntryDocument.read(given.get(place), List.of()));
+                entry = EntryRules.checked(EntryDocument.read(given.get(position), List.of()));
             } catch (JsonException | EntryException e) {
-                throw new ConfigException(KEY + "[" + place + "]: " + e.getMessage());
+                throw new ConfigException(KEY + "[" + position + "]: " + e.getMessage());
             }
             Integer first =
-                    places.putIfAbsent(List.of(entry.kind(), entry.name().toLowerCase(Locale.ROOT)), place);
+                    places.putIfAbsent(List.of(entry.kind(), entry.name().toLowerCase(Locale.ROOT)), position);
             if (first == null) {
                 entries.add(entry);
             } else {
-                warnings.add(KEY + "[" + place + "] is ignored: " + KEY + "[" + first + "] already defines "
+                warnings.add(KEY + "[" + position + "] is ignored: " + KEY + "[" + first + "] already defines "
                         + entry.kind() + " " + GoQuote.quote(entry.name()));
             }
         }

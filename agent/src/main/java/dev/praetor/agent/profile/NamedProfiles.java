@@ -20,11 +20,11 @@ final class NamedProfiles implements Handler {
     private static final String BLOCK = "--- contention:\ncycles/second=1000000000\n";
     private static final String MUTEX = "--- mutex:\ncycles/second=1000000000\nsampling period=0\n";
 
-    private final ProfileExecutor work;
+    private final ProfileExecutor executor;
     private final Clock clock;
 
-    NamedProfiles(ProfileExecutor work, Clock clock) {
-        this.work = work;
+    NamedProfiles(ProfileExecutor executor, Clock clock) {
+        this.executor = executor;
         this.clock = clock;
     }
 
@@ -68,14 +68,14 @@ final class NamedProfiles implements Handler {
 
     private Reply<Response> text(Request request, Callable<String> text) {
         Response rejection = rejection(request);
-        return rejection == null ? work.now(() -> Pages.text(text.call())) : Reply.of(rejection);
+        return rejection == null ? executor.now(() -> Pages.text(text.call())) : Reply.of(rejection);
     }
 
     /** Returns a current profile or, with {@code seconds}, a recording that starts now. */
     private Reply<Response> recorded(
             Request request, String name, Supplier<Profile> instant, Supplier<RecordedEventType> recorded) {
-        if (isTransient(request)) {
-            return work.now(() -> file(name, instant.get(), Duration.ZERO));
+        if (isPointInTime(request)) {
+            return executor.now(() -> file(name, instant.get(), Duration.ZERO));
         }
         Response rejection = rejection(request);
         if (rejection != null) {
@@ -83,7 +83,7 @@ final class NamedProfiles implements Handler {
         }
         Duration time = Duration.ofSeconds(Pages.number(request, "seconds"));
         return RunningProfile.begin(
-                work,
+                executor,
                 time,
                 () -> recorded.get().start(),
                 recording -> file(name + "-delta", recorded.get().profile(recording), time),
@@ -98,28 +98,28 @@ final class NamedProfiles implements Handler {
         if (debug > 0) {
             return text(request, () -> ThreadProfile.text(name, instant.get()));
         }
-        if (isTransient(request)) {
-            return work.now(() -> file(name, instant.get(), Duration.ZERO));
+        if (isPointInTime(request)) {
+            return executor.now(() -> file(name, instant.get(), Duration.ZERO));
         }
         Response rejection = rejection(request);
         if (rejection != null) {
             return Reply.of(rejection);
         }
         Duration time = Duration.ofSeconds(Pages.number(request, "seconds"));
-        return work.after(time, () -> file(name + "-delta", instant.get(), time));
+        return executor.after(time, () -> file(name + "-delta", instant.get(), time));
     }
 
     private Response file(String name, Profile profile, Duration time) {
         return Pages.file(name, profile.encode(clock.wallMillis(), time));
     }
 
-    private static boolean isTransient(Request request) {
+    private static boolean isPointInTime(Request request) {
         return request.parameters().text("seconds").isEmpty();
     }
 
     /** Validates {@code seconds} and returns the error response, or {@code null}. */
     private static @Nullable Response rejection(Request request) {
-        if (isTransient(request)) {
+        if (isPointInTime(request)) {
             return null;
         }
         if (Pages.number(request, "seconds") == 0) {

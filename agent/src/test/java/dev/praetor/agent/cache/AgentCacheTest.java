@@ -34,7 +34,7 @@ class AgentCacheTest {
 
     private final ManualClock clock = new ManualClock();
     private final ManualTimers timers = new ManualTimers(clock);
-    private final Asked router = new Asked();
+    private final RecordingRouter router = new RecordingRouter();
     private final AgentCache cache = new AgentCache(router, clock, timers, new Random(1), 2);
 
     /** A pending RPC. */
@@ -57,11 +57,11 @@ class AgentCacheTest {
     }
 
     /** Records RPCs. */
-    private static final class Asked implements Router {
+    private static final class RecordingRouter implements Router {
         private final List<Call> calls = new ArrayList<>();
 
         @Override
-        @SuppressWarnings("unchecked") // the only method asked answers a list of strings
+        @SuppressWarnings("unchecked") // the only method under test returns a list of strings
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
             Call call = new Call(((DatacentersRequest) request).options());
             calls.add(call);
@@ -73,12 +73,12 @@ class AgentCacheTest {
         }
     }
 
-    private static CacheRequest<DatacentersRequest, List<String>> refreshed(String variety) {
+    private static CacheRequest<DatacentersRequest, List<String>> refreshed(String variant) {
         return CacheRequest.refreshed(
                 CatalogMethods.LIST_DATACENTERS,
                 DatacentersRequest::new,
                 list -> Long.parseLong(list.getFirst()),
-                variety);
+                variant);
     }
 
     private static final CacheRequest<DatacentersRequest, List<String>> SIMPLE =
@@ -115,12 +115,12 @@ class AgentCacheTest {
         return shown;
     }
 
-    private AtomicReference<String> read(String variety) {
-        return read(refreshed(variety), options(), "");
+    private AtomicReference<String> read(String variant) {
+        return read(refreshed(variant), options(), "");
     }
 
-    private void fill(String variety, long index) {
-        read(variety);
+    private void fill(String variant, long index) {
+        read(variant);
         router.last().succeed(index);
         timers.advance(TICK);
     }
@@ -296,10 +296,10 @@ class AgentCacheTest {
         timers.advance(Duration.ofSeconds(3));
         assertThat(router.calls).hasSize(1);
         assertThat(read(SIMPLE, options(), "")).hasValue("hit 1 age 3");
-        QueryOptions young = QueryOptionsBuilder.from(options())
+        QueryOptions withMaxAge = QueryOptionsBuilder.from(options())
                 .maxAge(Duration.ofSeconds(2))
                 .build();
-        AtomicReference<String> again = read(SIMPLE, young, "");
+        AtomicReference<String> again = read(SIMPLE, withMaxAge, "");
         router.last().succeed(2);
         assertThat(again).hasValue("miss 2 age 0");
     }
@@ -309,15 +309,15 @@ class AgentCacheTest {
         read(SIMPLE, options(), "");
         router.last().succeed(1);
         timers.advance(Duration.ofSeconds(3));
-        QueryOptions young = QueryOptionsBuilder.from(options())
+        QueryOptions withMaxAge = QueryOptionsBuilder.from(options())
                 .maxAge(Duration.ofSeconds(2))
                 .build();
-        AtomicReference<String> strict = read(SIMPLE, young, "");
+        AtomicReference<String> strict = read(SIMPLE, withMaxAge, "");
         router.last().fail("No cluster leader");
         assertThat(strict).hasValue("failed: No cluster leader");
         AtomicReference<String> lenient = read(
                 SIMPLE,
-                QueryOptionsBuilder.from(young)
+                QueryOptionsBuilder.from(withMaxAge)
                         .staleIfError(Duration.ofSeconds(5))
                         .build(),
                 "");

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Configuration files in the forms in which editors and shells save them. */
+/** Tests config files in the encodings that editors and shells produce. */
 class FileEncodingsTest {
 
     private static final Charset WINDOWS = Charset.forName("windows-1252");
@@ -43,13 +43,13 @@ class FileEncodingsTest {
 
     @Test
     void rejectsOtherEncodingsAndReportsThePosition() {
-        String place = "the byte 0xeb is not UTF-8 (in Windows-1252 it is ë); save the text as UTF-8";
+        String reason = "the byte 0xeb is not UTF-8 (in Windows-1252 it is ë); save the text as UTF-8";
         assertThatThrownBy(() -> nodeName("a.json", "{\n  \"node_name\": \"Zoë\"\n}", WINDOWS))
                 .isInstanceOf(ConfigException.class)
-                .hasMessage("failed to parse " + directory.resolve("a.json") + ": line 2, column 19: " + place);
+                .hasMessage("failed to parse " + directory.resolve("a.json") + ": line 2, column 19: " + reason);
         assertThatThrownBy(() -> nodeName("a.hcl", "node_name = \"Zoë\"", WINDOWS))
                 .isInstanceOf(ConfigException.class)
-                .hasMessage("failed to parse " + directory.resolve("a.hcl") + ": line 1, column 16: " + place);
+                .hasMessage("failed to parse " + directory.resolve("a.hcl") + ": line 1, column 16: " + reason);
     }
 
     @Test

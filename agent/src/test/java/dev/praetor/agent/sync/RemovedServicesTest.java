@@ -47,7 +47,7 @@ class RemovedServicesTest {
             () -> 1);
     private final Registrar registrar = new Registrar(
             NODE, local, new FakeRunners(), DefinitionStore.NONE, antiEntropy, SidecarSettings.DEFAULTS, clock);
-    private final RemovalListener news = new RemovalListener("n", antiEntropy::onRemovalGossip);
+    private final RemovalListener listener = new RemovalListener("n", antiEntropy::onRemovalGossip);
 
     private void start() {
         antiEntropy.start(List.of(), registrar::deregisterService);
@@ -66,8 +66,8 @@ class RemovedServicesTest {
         catalog.writes.clear();
     }
 
-    private void hear(String node) {
-        news.event(new UserEvent("praetor:removal", node.getBytes(StandardCharsets.UTF_8), 1, false));
+    private void gossipRemoval(String node) {
+        listener.event(new UserEvent("praetor:removal", node.getBytes(StandardCharsets.UTF_8), 1, false));
     }
 
     @Test
@@ -76,9 +76,9 @@ class RemovedServicesTest {
         register();
         timers.advance(Duration.ofSeconds(1));
         remove(Duration.ZERO);
-        hear("other");
+        gossipRemoval("other");
         assertThat(local.snapshot().services()).containsOnlyKeys("web");
-        hear("N");
+        gossipRemoval("N");
         assertThat(local.snapshot().services()).isEmpty();
         assertThat(catalog.writes).isEmpty();
         assertThat(catalog.removals).isEmpty();
@@ -106,7 +106,7 @@ class RemovedServicesTest {
         register();
         assertThat(catalog.services).as("the agent believes that it is there").isEmpty();
         catalog.removals.set(0, new PendingRemoval("web", Duration.ofSeconds(1).plusNanos(1), 7));
-        hear("n");
+        gossipRemoval("n");
         assertThat(local.snapshot().services()).containsOnlyKeys("web");
         assertThat(catalog.services).containsOnlyKeys("web");
         assertThat(catalog.removals).isEmpty();
@@ -119,7 +119,7 @@ class RemovedServicesTest {
         timers.advance(Duration.ofMillis(100));
         remove(Duration.ZERO);
         catalog.holding = true;
-        hear("n");
+        gossipRemoval("n");
         timers.advance(Duration.ofSeconds(1));
         catalog.removals.set(0, new PendingRemoval("web", Duration.ofSeconds(1), 7));
         catalog.release();
@@ -134,7 +134,7 @@ class RemovedServicesTest {
         timers.advance(Duration.ofSeconds(1));
         remove(Duration.ZERO);
         catalog.failure = "No cluster leader";
-        hear("n");
+        gossipRemoval("n");
         assertThat(local.snapshot().services()).containsOnlyKeys("web");
         catalog.failure = null;
         timers.advance(Duration.ofMinutes(2));

@@ -51,8 +51,8 @@ final class DueHeap {
     /** Removes all canceled tasks and returns their number. */
     int removeTaken() {
         int kept = 0;
-        for (int place = 0; place < size; place++) {
-            WaitingTask task = tasks[place];
+        for (int position = 0; position < size; position++) {
+            WaitingTask task = tasks[position];
             if (task != null && !task.isTaken()) {
                 tasks[kept] = task;
                 deadlines[kept] = task.dueNanos;
@@ -65,10 +65,10 @@ final class DueHeap {
         if (size < deadlines.length / 4) {
             resize(Math.max(MIN_CAPACITY, size * 2));
         }
-        for (int place = size / 2 - 1; place >= 0; place--) {
-            WaitingTask task = tasks[place];
+        for (int position = size / 2 - 1; position >= 0; position--) {
+            WaitingTask task = tasks[position];
             if (task != null) {
-                sink(place, task);
+                sink(position, task);
             }
         }
         return removed;
@@ -81,33 +81,33 @@ final class DueHeap {
 
     /** Sifts a task up from an index. */
     private void rise(int from, WaitingTask task) {
-        int place = from;
-        while (place > 0) {
-            int parent = (place - 1) / 2;
+        int position = from;
+        while (position > 0) {
+            int parent = (position - 1) / 2;
             if (deadlines[parent] <= task.dueNanos) {
                 break;
             }
-            move(parent, place);
-            place = parent;
+            move(parent, position);
+            position = parent;
         }
-        put(task, place);
+        put(task, position);
     }
 
     /** Sifts a task down from an index. */
     private void sink(int from, WaitingTask task) {
-        int place = from;
-        while (2 * place + 1 < size) {
-            int child = 2 * place + 1;
+        int position = from;
+        while (2 * position + 1 < size) {
+            int child = 2 * position + 1;
             if (child + 1 < size && deadlines[child + 1] < deadlines[child]) {
                 child++;
             }
             if (task.dueNanos <= deadlines[child]) {
                 break;
             }
-            move(child, place);
-            place = child;
+            move(child, position);
+            position = child;
         }
-        put(task, place);
+        put(task, position);
     }
 
     private void move(int from, int to) {
@@ -115,8 +115,8 @@ final class DueHeap {
         tasks[to] = tasks[from];
     }
 
-    private void put(WaitingTask task, int place) {
-        deadlines[place] = task.dueNanos;
-        tasks[place] = task;
+    private void put(WaitingTask task, int position) {
+        deadlines[position] = task.dueNanos;
+        tasks[position] = task;
     }
 }

@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 record Checks(String name, int services, Duration time) implements Scenario {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int VICTIM = 7;
     private static final double CPU_BUDGET = 0.7;
 
@@ -49,11 +49,12 @@ record Checks(String name, int services, Duration time) implements Scenario {
             """.formatted(service, url));
     }
 
-    private void awaitChecks(CheckedServices checked, long looks) throws IOException {
-        long deadline = System.nanoTime() + LIMIT.toNanos();
-        while (checked.looks() < looks) {
+    private void awaitChecks(CheckedServices checked, long expected) throws IOException {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (checked.looks() < expected) {
             if (System.nanoTime() > deadline) {
-                throw new IOException(name + ": " + checked.looks() + " of " + looks + " checks ran within " + LIMIT);
+                throw new IOException(
+                        name + ": " + checked.looks() + " of " + expected + " checks ran within " + TIMEOUT);
             }
             pause(Duration.ofMillis(100));
         }
@@ -78,8 +79,8 @@ record Checks(String name, int services, Duration time) implements Scenario {
         checked.kill(VICTIM);
         long killed = System.nanoTime();
         while (found.body().contains("bench-checked-" + VICTIM)) {
-            if (System.nanoTime() - killed > LIMIT.toNanos()) {
-                throw new IOException(name + ": the hung instance still passes after " + LIMIT);
+            if (System.nanoTime() - killed > TIMEOUT.toNanos()) {
+                throw new IOException(name + ": the hung instance still passes after " + TIMEOUT);
             }
             found = client.mustCall(Requests.get(path + "&wait=60s&index=" + found.index()));
         }

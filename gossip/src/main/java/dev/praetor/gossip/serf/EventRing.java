@@ -39,14 +39,14 @@ final class EventRing {
 
     /** Records an event. Returns false if it is a duplicate, is too large or exceeds a limit. */
     boolean note(@Unsigned long time, String name, @Nullable Bytes payload) {
-        int place = (int) Long.remainderUnsigned(time, SLOTS);
-        Slot slot = slots[place];
+        int position = (int) Long.remainderUnsigned(time, SLOTS);
+        Slot slot = slots[position];
         if (slot == null || slot.time() != time) {
             bytes -= slot == null
                     ? 0
                     : slot.events().stream().mapToInt(EventRing::cost).sum();
             slot = new Slot(time, new ArrayList<>(1));
-            slots[place] = slot;
+            slots[position] = slot;
         }
         for (NamedPayload known : slot.events()) {
             if (known.isSame(name, payload)) {
@@ -73,10 +73,10 @@ final class EventRing {
     /** Returns all slots in order, for a push/pull. */
     List<@Nullable TimedEvents> all() {
         List<@Nullable TimedEvents> all = new ArrayList<>(Arrays.asList(new TimedEvents[SLOTS]));
-        for (int place = 0; place < SLOTS; place++) {
-            Slot slot = slots[place];
+        for (int position = 0; position < SLOTS; position++) {
+            Slot slot = slots[position];
             if (slot != null) {
-                all.set(place, new TimedEvents(slot.time(), List.copyOf(slot.events())));
+                all.set(position, new TimedEvents(slot.time(), List.copyOf(slot.events())));
             }
         }
         return all;

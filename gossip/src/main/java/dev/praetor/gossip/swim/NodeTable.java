@@ -29,8 +29,8 @@ final class NodeTable {
         return list.size();
     }
 
-    NodeRecord at(int place) {
-        return list.get(place);
+    NodeRecord at(int position) {
+        return list.get(position);
     }
 
     List<NodeRecord> all() {
@@ -54,8 +54,8 @@ final class NodeTable {
             byName.remove(node.name);
             return true;
         });
-        for (int place = list.size() - 1; place > 0; place--) {
-            Collections.swap(list, place, random.nextInt(place + 1));
+        for (int position = list.size() - 1; position > 0; position--) {
+            Collections.swap(list, position, random.nextInt(position + 1));
         }
     }
 

@@ -81,8 +81,8 @@ final class MessageBuffer {
 
     private long length() {
         long length = 0;
-        for (int place = 1; place < PREFIX; place++) {
-            length = length << Byte.SIZE | bytes[place] & 0xFF;
+        for (int position = 1; position < PREFIX; position++) {
+            length = length << Byte.SIZE | bytes[position] & 0xFF;
         }
         return length;
     }

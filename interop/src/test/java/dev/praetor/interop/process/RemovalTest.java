@@ -75,7 +75,7 @@ final class RemovalTest {
         assertThat(response.body().replace(": ", ":")).contains("\"Removed\":true", "\"By\":\"" + by + "\"");
     }
 
-    private void rejects(String body, int status, String... words) {
+    private void assertRejected(String body, int status, String... words) {
         HttpResponse<String> response = server.put("/v1/praetor/remove", body);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
         assertThat(response.body()).contains(words);
@@ -147,7 +147,7 @@ final class RemovalTest {
         try (TestAgent client = TestAgent.start(directory, client())) {
             register(client);
             client.put("/v1/agent/service/register", "{\"Name\": \"other\"}");
-            rejects("{\"Node\": \"client\"}", 409, "Node \"client\" is alive", "praetor leave");
+            assertRejected("{\"Node\": \"client\"}", 409, "Node \"client\" is alive", "praetor leave");
             client.kill();
             awaitFailure();
             remove(REMOVE_WEB, "catalog");
@@ -199,10 +199,10 @@ final class RemovalTest {
                 "/v1/catalog/register",
                 "{\"Node\": \"outside\", \"Address\": \"10.0.0.1\", \"Service\": {\"ID\": \"web-1\", \"Service\":"
                         + " \"web\"}}");
-        rejects("{}", 400, "Must provide Node");
-        rejects("{\"Node\": \"nowhere\"}", 404, "no node \"nowhere\"");
-        rejects("{\"Node\": \"outside\", \"ServiceID\": \"web\"}", 404, "no service with the ID \"web\"");
-        rejects("{\"Node\": \"server\", \"ServiceID\": \"consul\"}", 409, "is the server on node \"server\"");
+        assertRejected("{}", 400, "Must provide Node");
+        assertRejected("{\"Node\": \"nowhere\"}", 404, "no node \"nowhere\"");
+        assertRejected("{\"Node\": \"outside\", \"ServiceID\": \"web\"}", 404, "no service with the ID \"web\"");
+        assertRejected("{\"Node\": \"server\", \"ServiceID\": \"consul\"}", 409, "is the server on node \"server\"");
         remove("{\"Node\": \"outside\", \"ServiceID\": \"web-1\"}", "catalog");
         assertThat(isInCatalog()).isFalse();
         assertThat(server.get("/v1/catalog/nodes").body()).contains("\"outside\"");
@@ -219,7 +219,8 @@ final class RemovalTest {
         RealConsul consul = RealConsul.needed();
         try (TestAgent client = TestAgent.start(consul, directory, client())) {
             register(client);
-            rejects(REMOVE_WEB, 409, "runs a Consul agent", "consul services deregister -id=web-1", "\"Force\": true");
+            assertRejected(
+                    REMOVE_WEB, 409, "runs a Consul agent", "consul services deregister -id=web-1", "\"Force\": true");
             assertThat(isInCatalog()).isTrue();
             remove("{\"Node\": \"client\", \"ServiceID\": \"web-1\", \"Force\": true}", "catalog");
             assertThat(isInCatalog()).isFalse();

@@ -4,7 +4,7 @@ import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Limits on a request to explain access. An explanation takes many times the memory of the name it is about. */
+/** Limits on a request to explain access. An explanation uses far more memory than the resource name in the request. */
 public final class ExplainLimits {
 
     private static final int MAX_REQUESTS = 64;

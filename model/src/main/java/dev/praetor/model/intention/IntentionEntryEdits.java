@@ -37,11 +37,11 @@ public final class IntentionEntryEdits {
                     .build();
         }
         List<SourceIntention> sources = sources(present);
-        int place = place(sources, like);
-        if (place < 0) {
+        int position = place(sources, like);
+        if (position < 0) {
             sources.add(source);
         } else {
-            sources.set(place, source);
+            sources.set(position, source);
         }
         return ServiceIntentionsConfigEntryBuilder.from(present)
                 .sources(sources)
@@ -52,9 +52,9 @@ public final class IntentionEntryEdits {
     public static ServiceIntentionsConfigEntry without(
             ServiceIntentionsConfigEntry present, Predicate<SourceIntention> like) {
         List<SourceIntention> sources = sources(present);
-        int place = place(sources, like);
-        if (place >= 0) {
-            sources.remove(place);
+        int position = place(sources, like);
+        if (position >= 0) {
+            sources.remove(position);
         }
         return ServiceIntentionsConfigEntryBuilder.from(present)
                 .sources(sources)
@@ -66,9 +66,9 @@ public final class IntentionEntryEdits {
     }
 
     private static int place(List<SourceIntention> sources, Predicate<SourceIntention> like) {
-        for (int place = 0; place < sources.size(); place++) {
-            if (like.test(sources.get(place))) {
-                return place;
+        for (int position = 0; position < sources.size(); position++) {
+            if (like.test(sources.get(position))) {
+                return position;
             }
         }
         return -1;

@@ -4,7 +4,7 @@ import dev.praetor.model.session.Session;
 import dev.praetor.model.wire.GoStruct;
 
 /**
- * A session operation of a transaction; internal only, HTTP does not offer it.
+ * A session operation in a transaction. Not exposed by the HTTP API.
  */
 @GoStruct("TxnSessionOp")
 public record TxnSessionOp(String verb, Session session) {}

@@ -40,10 +40,10 @@ public final class EmbeddedCluster implements AutoCloseable {
     private static final int SERVER_PORT_STEP = 10;
 
     /** The election timeout. */
-    private static final Duration ELECTION = Duration.ofMillis(300);
+    private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(300);
 
     /** The number of election timeouts to wait for a leader before giving up. */
-    private static final int ELECTIONS = 10;
+    private static final int MAX_ELECTIONS = 10;
 
     /** Work that takes longer is assumed to be endless, such as a request that streams the log. */
     private static final long SETTLE_TIMEOUT_SECONDS = 5;
@@ -94,7 +94,7 @@ public final class EmbeddedCluster implements AutoCloseable {
                         .toList(),
                 time,
                 time,
-                ELECTION);
+                ELECTION_TIMEOUT);
     }
 
     private static int serverPort(int number) {
@@ -135,10 +135,10 @@ public final class EmbeddedCluster implements AutoCloseable {
             slot.server = server;
             slot.port = server.port();
             return slot.port;
-        } catch (ConfigException refused) {
-            throw new IllegalArgumentException(refused.text(), refused);
-        } catch (StartException refused) {
-            throw new IllegalArgumentException(refused.text(), refused);
+        } catch (ConfigException e) {
+            throw new IllegalArgumentException(e.text(), e);
+        } catch (StartException e) {
+            throw new IllegalArgumentException(e.text(), e);
         }
     }
 
@@ -149,7 +149,7 @@ public final class EmbeddedCluster implements AutoCloseable {
                 "grpc", -1L,
                 "grpc_tls", -1L,
                 "server", (long) serverPort(number));
-        Map<String, Object> own = Map.of(
+        Map<String, Object> overrides = Map.of(
                 "ports",
                 ports,
                 "node_name",
@@ -160,7 +160,8 @@ public final class EmbeddedCluster implements AutoCloseable {
                 "autopilot",
                 Map.of("cleanup_dead_servers", false));
         return ConfigLoader.load(
-                        new ConfigSources(true, Map.of(), own, List.of(), "", configuration, List.of(), slot.name),
+                        new ConfigSources(
+                                true, Map.of(), overrides, List.of(), "", configuration, List.of(), slot.name),
                         new HostAddresses(new LocalHost(List.of(), "")))
                 .withHttpPort(slot.port);
     }
@@ -286,14 +287,14 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     /** Returns the leader, advancing the clock through elections if there is none. */
     private EmbeddedServer leader() throws InterruptedException {
-        for (int election = 0; election < ELECTIONS; election++) {
+        for (int election = 0; election < MAX_ELECTIONS; election++) {
             for (Slot slot : slots) {
                 EmbeddedServer running = slot.server;
                 if (running != null && running.leads()) {
                     return running;
                 }
             }
-            advance(ELECTION);
+            advance(ELECTION_TIMEOUT);
         }
         throw new IllegalStateException("no cluster leader: a quorum of servers must be running and connected");
     }

@@ -16,8 +16,8 @@ public final class BuiltinPolicies {
     public static List<ACLPolicy> missing(StateSnapshot state) {
         List<ACLPolicy> missing = new ArrayList<>();
         for (ACLPolicy builtin : Builtin.POLICIES) {
-            ACLPolicy present = state.table(AclTables.POLICIES).rows().get(AclTables.key(builtin.id()));
-            if (present == null || !present.rules().equals(builtin.rules())) {
+            ACLPolicy existing = state.table(AclTables.POLICIES).rows().get(AclTables.key(builtin.id()));
+            if (existing == null || !existing.rules().equals(builtin.rules())) {
                 missing.add(ContentHash.with(builtin));
             }
         }

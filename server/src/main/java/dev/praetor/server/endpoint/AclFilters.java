@@ -161,8 +161,8 @@ public final class AclFilters {
         if (visible.size() != nodes.size()) {
             return false;
         }
-        for (int place = 0; place < nodes.size(); place++) {
-            if (visible.get(place) != nodes.get(place)) {
+        for (int position = 0; position < nodes.size(); position++) {
+            if (visible.get(position) != nodes.get(position)) {
                 return false;
             }
         }

@@ -104,9 +104,9 @@ record ReplicatedTokens(String datacenter) implements ReplicatedKind<ACLTokenLis
     public List<String> nameConflicts(StateSnapshot state, List<ACLToken> written) {
         List<String> keys = new ArrayList<>();
         for (ACLToken token : written) {
-            ACLToken present = state.table(AclTables.TOKENS).rows().get(AclTables.key(token.accessorId()));
-            if (present != null && !present.secretId().equals(token.secretId())) {
-                keys.add(AclRows.key(present.accessorId()));
+            ACLToken existing = state.table(AclTables.TOKENS).rows().get(AclTables.key(token.accessorId()));
+            if (existing != null && !existing.secretId().equals(token.secretId())) {
+                keys.add(AclRows.key(existing.accessorId()));
             }
             ACLToken sameSecret = state.table(AclTables.TOKENS)
                     .rows(AclTables.TOKENS_BY_SECRET)

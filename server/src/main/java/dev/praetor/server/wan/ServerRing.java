@@ -14,9 +14,9 @@ final class ServerRing {
     /** Adds or updates a server and marks the datacenter as reachable again. A new server goes last. */
     void put(ServerMember server) {
         unresponsive = false;
-        for (int place = 0; place < order.size(); place++) {
-            if (order.get(place).name().equals(server.name())) {
-                order.set(place, server);
+        for (int position = 0; position < order.size(); position++) {
+            if (order.get(position).name().equals(server.name())) {
+                order.set(position, server);
                 return;
             }
         }
@@ -29,9 +29,9 @@ final class ServerRing {
 
     /** Moves a failed server to the end. It is kept because gossip may be wrong. */
     void failed(String name) {
-        for (int place = 0; place < order.size(); place++) {
-            if (order.get(place).name().equals(name)) {
-                order.addLast(order.remove(place));
+        for (int position = 0; position < order.size(); position++) {
+            if (order.get(position).name().equals(name)) {
+                order.addLast(order.remove(position));
                 return;
             }
         }
@@ -47,9 +47,9 @@ final class ServerRing {
     /** Moves a server that responded to the front. */
     void prefer(ServerAddress server) {
         unresponsive = false;
-        for (int place = 0; place < order.size(); place++) {
-            if (order.get(place).rpcAddress().equals(server)) {
-                order.addFirst(order.remove(place));
+        for (int position = 0; position < order.size(); position++) {
+            if (order.get(position).rpcAddress().equals(server)) {
+                order.addFirst(order.remove(position));
                 return;
             }
         }

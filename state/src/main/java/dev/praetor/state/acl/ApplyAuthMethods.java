@@ -19,11 +19,12 @@ public final class ApplyAuthMethods implements CommandHandler<ACLAuthMethodBatch
     }
 
     private static void write(ACLAuthMethod method, Transaction transaction) {
-        ACLAuthMethod present = transaction.table(AclTables.AUTH_METHODS).rows().get(AclTables.key(method.name()));
+        ACLAuthMethod existing =
+                transaction.table(AclTables.AUTH_METHODS).rows().get(AclTables.key(method.name()));
         transaction.put(
                 AclTables.AUTH_METHODS,
                 ACLAuthMethodBuilder.from(method)
-                        .raftIndex(RowIndexes.of(present == null ? null : present.raftIndex(), transaction))
+                        .raftIndex(RowIndexes.of(existing == null ? null : existing.raftIndex(), transaction))
                         .build());
     }
 }

@@ -24,12 +24,12 @@ public final class ApplyBindingRules implements CommandHandler<ACLBindingRuleBat
         if (transaction.table(AclTables.AUTH_METHODS).rows().get(AclTables.key(rule.authMethod())) == null) {
             throw new CommandRejectedException("failed inserting acl binding rule: auth method not found");
         }
-        ACLBindingRule present =
+        ACLBindingRule existing =
                 transaction.table(AclTables.BINDING_RULES).rows().get(AclTables.key(rule.id()));
         transaction.put(
                 AclTables.BINDING_RULES,
                 ACLBindingRuleBuilder.from(rule)
-                        .raftIndex(RowIndexes.of(present == null ? null : present.raftIndex(), transaction))
+                        .raftIndex(RowIndexes.of(existing == null ? null : existing.raftIndex(), transaction))
                         .build());
     }
 }

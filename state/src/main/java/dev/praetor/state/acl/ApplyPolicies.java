@@ -28,11 +28,11 @@ public final class ApplyPolicies implements CommandHandler<ACLPolicyBatchSetRequ
         if (sameName != null && !sameName.id().equalsIgnoreCase(policy.id())) {
             throw new CommandRejectedException("A policy with name \"" + policy.name() + "\" already exists");
         }
-        ACLPolicy present = transaction.table(AclTables.POLICIES).rows().get(AclTables.key(policy.id()));
+        ACLPolicy existing = transaction.table(AclTables.POLICIES).rows().get(AclTables.key(policy.id()));
         transaction.put(
                 AclTables.POLICIES,
                 ACLPolicyBuilder.from(policy)
-                        .raftIndex(RowIndexes.of(present == null ? null : present.raftIndex(), transaction))
+                        .raftIndex(RowIndexes.of(existing == null ? null : existing.raftIndex(), transaction))
                         .build());
     }
 }

@@ -21,24 +21,26 @@ public final class ApplyTokens implements CommandHandler<ACLTokenBatchSetRequest
         transaction.protect();
         if (command.tokens() != null) {
             for (ACLToken token : command.tokens()) {
-                ACLToken present = present(transaction, token);
-                if (!command.cas() || indexMatches(present, token)) {
+                ACLToken existing = find(transaction, token);
+                if (!command.cas() || indexMatches(existing, token)) {
                     require(token, command, transaction);
-                    write(token, present, transaction);
+                    write(token, existing, transaction);
                 }
             }
         }
         return null;
     }
 
-    private static @Nullable ACLToken present(StateReader state, ACLToken token) {
+    private static @Nullable ACLToken find(StateReader state, ACLToken token) {
         return state.table(AclTables.TOKENS).rows().get(AclTables.key(token.accessorId()));
     }
 
     /** Returns whether the check-and-set index matches. Index 0 means that the token must not exist. */
-    private static boolean indexMatches(@Nullable ACLToken present, ACLToken token) {
-        long seen = token.raftIndex().modifyIndex();
-        return present == null ? seen == 0 : seen == present.raftIndex().modifyIndex();
+    private static boolean indexMatches(@Nullable ACLToken existing, ACLToken token) {
+        long expectedIndex = token.raftIndex().modifyIndex();
+        return existing == null
+                ? expectedIndex == 0
+                : expectedIndex == existing.raftIndex().modifyIndex();
     }
 
     private static void require(ACLToken token, ACLTokenBatchSetRequest command, Transaction transaction) {
@@ -72,8 +74,8 @@ public final class ApplyTokens implements CommandHandler<ACLTokenBatchSetRequest
     }
 
     /** Writes a token whose links were checked. */
-    static void write(ACLToken token, @Nullable ACLToken present, Transaction transaction) {
-        if (present != null && !present.secretId().equals(token.secretId())) {
+    static void write(ACLToken token, @Nullable ACLToken existing, Transaction transaction) {
+        if (existing != null && !existing.secretId().equals(token.secretId())) {
             throw new CommandRejectedException("The ACL Token SecretID field is immutable");
         }
         ACLToken sameSecret = transaction
@@ -86,7 +88,7 @@ public final class ApplyTokens implements CommandHandler<ACLTokenBatchSetRequest
         transaction.put(
                 AclTables.TOKENS,
                 ACLTokenBuilder.from(token)
-                        .raftIndex(RowIndexes.of(present == null ? null : present.raftIndex(), transaction))
+                        .raftIndex(RowIndexes.of(existing == null ? null : existing.raftIndex(), transaction))
                         .build());
     }
 }

@@ -16,8 +16,8 @@ final class SearchText {
     /** @param text not empty */
     SearchText(String text) {
         byte[] lower = text.getBytes(StandardCharsets.UTF_8);
-        for (int place = 0; place < lower.length; place++) {
-            lower[place] = lower(lower[place]);
+        for (int position = 0; position < lower.length; position++) {
+            lower[position] = lower(lower[position]);
         }
         length = lower.length;
         first = lower[0];
@@ -44,16 +44,16 @@ final class SearchText {
      * Returns the quality of a match in bytes.
      *
      * @param from the start offset
-     * @param place the result of {@link #find}
+     * @param position the result of {@link #find}
      */
-    private @Nullable MatchQuality fit(byte[] in, int from, int place) {
-        if (place < 0) {
+    private @Nullable MatchQuality fit(byte[] in, int from, int position) {
+        if (position < 0) {
             return null;
         }
-        if (place == from) {
+        if (position == from) {
             return in.length - from == length ? MatchQuality.EQUAL : MatchQuality.BEGINNING;
         }
-        return beginsWord(in, place) ? MatchQuality.WORD : MatchQuality.INSIDE;
+        return beginsWord(in, position) ? MatchQuality.WORD : MatchQuality.INSIDE;
     }
 
     /** Returns the offset of the best match, the first among equals, or -1. */
@@ -69,11 +69,11 @@ final class SearchText {
             }
             matched = search.extended(matched, lower(in[at]));
             if (matched == length) {
-                int place = at + 1 - length;
-                if (place == from || beginsWord(in, place)) {
-                    return place;
+                int position = at + 1 - length;
+                if (position == from || beginsWord(in, position)) {
+                    return position;
                 }
-                found = found < 0 ? place : found;
+                found = found < 0 ? position : found;
             }
         }
         return found;
@@ -89,8 +89,8 @@ final class SearchText {
     }
 
     /** Returns whether no letter or digit precedes an offset. Non-ASCII bytes count as letters. */
-    private static boolean beginsWord(byte[] in, int place) {
-        byte before = lower(in[place - 1]);
+    private static boolean beginsWord(byte[] in, int position) {
+        byte before = lower(in[position - 1]);
         return before >= 0 && !(before >= 'a' && before <= 'z') && !(before >= '0' && before <= '9');
     }
 }

@@ -156,7 +156,7 @@ public final class StateStream {
 
     private long number(int size) throws IOException {
         long value = 0;
-        for (int place = 0; place < size; place++) {
+        for (int position = 0; position < size; position++) {
             value = value << 8 | take();
         }
         return value;

@@ -36,8 +36,8 @@ public final class KeyBuilder {
     public KeyBuilder name(String name) {
         int start = length;
         reserve(name.length() + 1);
-        for (int place = 0; place < name.length(); place++) {
-            char character = name.charAt(place);
+        for (int position = 0; position < name.length(); position++) {
+            char character = name.charAt(position);
             if (character <= ESCAPE || character >= 0x80) {
                 length = start;
                 return escaped(Names.lower(name));
@@ -53,8 +53,8 @@ public final class KeyBuilder {
     public KeyBuilder text(String text) {
         int start = length;
         reserve(text.length() + 1);
-        for (int place = 0; place < text.length(); place++) {
-            char character = text.charAt(place);
+        for (int position = 0; position < text.length(); position++) {
+            char character = text.charAt(position);
             if (character <= ESCAPE || character >= 0x80) {
                 length = start;
                 return escaped(text);

@@ -7,8 +7,8 @@ public final class Names {
 
     /** A name in lower case, character by character as Go does it, independent of language and context. */
     public static String lower(String name) {
-        for (int place = 0; place < name.length(); place++) {
-            char character = name.charAt(place);
+        for (int position = 0; position < name.length(); position++) {
+            char character = name.charAt(position);
             if (character >= 0x80 || (character >= 'A' && character <= 'Z')) {
                 return lowerSlowly(name);
             }

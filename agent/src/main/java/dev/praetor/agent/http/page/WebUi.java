@@ -31,7 +31,7 @@ public final class WebUi {
     private static final String NO_ROBOTS = "# http://www.robotstxt.org\nUser-agent: *\nDisallow: /\n";
 
     /** The sites built for one configuration. */
-    private record Made(UiConfig config, Site page, Site scripts) {
+    private record CachedSites(UiConfig config, Site page, Site scripts) {
 
         Site at(PageAddress address) {
             return address.name().equals(ProviderScripts.NAME) ? scripts : page;
@@ -42,7 +42,7 @@ public final class WebUi {
     private final Supplier<UiConfig> ui;
     private final UiResponses responses;
     private final Executor blocking;
-    private volatile @Nullable Made created;
+    private volatile @Nullable CachedSites created;
 
     private WebUi(RuntimeConfig agent, Supplier<UiConfig> ui, LiveSettings settings, Executor blocking) {
         this.agent = agent;
@@ -77,7 +77,7 @@ public final class WebUi {
 
     private Reply<Response> response(Request request, PageAddress address) {
         UiConfig current = ui.get();
-        Made last = created;
+        CachedSites last = created;
         if (last != null && last.config().equals(current) && last.at(address).isInMemory()) {
             return Reply.of(find(request, address, last.at(address)));
         }
@@ -93,10 +93,10 @@ public final class WebUi {
         }
     }
 
-    private Made created(UiConfig current) throws IOException {
-        Made last = created;
+    private CachedSites created(UiConfig current) throws IOException {
+        CachedSites last = created;
         if (last == null || !last.config().equals(current)) {
-            last = new Made(current, page(current), new ProviderScripts(current.metricsProviderFiles()));
+            last = new CachedSites(current, page(current), new ProviderScripts(current.metricsProviderFiles()));
             created = last;
         }
         return last;

@@ -41,14 +41,14 @@ final class RandomCatalogTest {
     private final Map<String, Map<String, String>> meta = new TreeMap<>();
 
     private boolean compress;
-    private boolean flagged;
+    private boolean enableTruncate;
     private boolean metaInAdditional;
     private int addressLimit;
     private int answerLimit;
 
     private String configuration() {
         compress = random.nextInt(4) != 0;
-        flagged = random.nextBoolean();
+        enableTruncate = random.nextBoolean();
         metaInAdditional = random.nextBoolean();
         addressLimit = random.nextInt(3) == 0 ? random.nextInt(1, 6) : 0;
         answerLimit = random.nextInt(1, 12);
@@ -57,7 +57,7 @@ final class RandomCatalogTest {
                 "{\"dns_config\":{\"disable_compression\":%s,\"enable_truncate\":%s,\"a_record_limit\":%d,"
                         + "\"udp_answer_limit\":%d,\"enable_additional_node_meta_txt\":%s}}",
                 !compress,
-                flagged,
+                enableTruncate,
                 addressLimit,
                 answerLimit,
                 metaInAdditional);
@@ -86,14 +86,14 @@ final class RandomCatalogTest {
                 .datacenter("dc1")
                 .meta(pairs)
                 .build();
-        boolean own = random.nextInt(3) == 0;
-        String ownAddress = own ? "10.9." + number / 256 + "." + number % 256 : "";
-        catalog.add(service, node, ownAddress, number + 1);
-        String target = own
+        boolean hasServiceAddress = random.nextInt(3) == 0;
+        String serviceAddress = hasServiceAddress ? "10.9." + number / 256 + "." + number % 256 : "";
+        catalog.add(service, node, serviceAddress, number + 1);
+        String target = hasServiceAddress
                 ? String.format(Locale.ROOT, "0a09%02x%02x.addr.dc1.consul.", number / 256, number % 256)
                 : name + ".node.dc1.consul.";
         services.computeIfAbsent(service, unseen -> new ArrayList<>())
-                .add(new Instance(name, own ? ownAddress : address, number + 1, target));
+                .add(new Instance(name, hasServiceAddress ? serviceAddress : address, number + 1, target));
         meta.put(name, pairs);
     }
 
@@ -102,12 +102,12 @@ final class RandomCatalogTest {
         try (TestDns dns = TestDns.with(configuration())) {
             fill(dns.catalog, random.nextInt(8) == 0 ? 700 : 30);
             for (int i = 0; i < 150; i++) {
-                call(dns);
+                checkRandomQuery(dns);
             }
         }
     }
 
-    private void call(TestDns dns) throws Exception {
+    private void checkRandomQuery(TestDns dns) throws Exception {
         List<String> names = List.copyOf(services.keySet());
         String service = names.get(random.nextInt(names.size()));
         int type = List.of(Type.A, Type.SRV, Type.ANY, Type.TXT).get(random.nextInt(4));
@@ -119,14 +119,15 @@ final class RandomCatalogTest {
         }
         byte[] bytes = tcp ? dns.client().overTcp(query.toWire()) : dns.client().overUdp(query.toWire());
         Message answer = new Message(bytes);
-        String about = "seed " + seed + ", " + service + " " + Type.string(type) + (tcp ? " tcp " : " udp ") + size;
-        assertThat(answer.numBytes()).as(about).isEqualTo(bytes.length);
+        String description =
+                "seed " + seed + ", " + service + " " + Type.string(type) + (tcp ? " tcp " : " udp ") + size;
+        assertThat(answer.numBytes()).as(description).isEqualTo(bytes.length);
         assertThat(answer.getHeader().getID()).isEqualTo(query.getHeader().getID());
-        assertThat(answer.getQuestion()).as(about).isEqualTo(query.getQuestion());
-        check(about, answer, type, tcp, bytes.length, Math.max(512, size));
+        assertThat(answer.getQuestion()).as(description).isEqualTo(query.getQuestion());
+        check(description, answer, type, tcp, bytes.length, Math.max(512, size));
     }
 
-    private void check(String about, Message answer, int type, boolean tcp, int length, int limit) {
+    private void check(String description, Message answer, int type, boolean tcp, int length, int limit) {
         List<Record> answers = answer.getSection(Section.ANSWER);
         String service = answer.getQuestion().getName().getLabelString(0);
         List<Instance> instances = services.getOrDefault(service, List.of());
@@ -136,38 +137,41 @@ final class RandomCatalogTest {
         }
         Set<String> got = new HashSet<>();
         answers.forEach(record -> got.add(record.rdataToString()));
-        assertThat(expected).as(about).containsAll(got);
-        assertThat(got).as(about).hasSameSizeAs(answers);
+        assertThat(expected).as(description).containsAll(got);
+        assertThat(got).as(description).hasSameSizeAs(answers);
         assertThat(answers)
                 .allSatisfy(record -> assertThat(record.getName())
                         .isEqualTo(answer.getQuestion().getName()));
-        checkSizes(about, answer, type, tcp, length, limit, expected.size());
+        checkSizes(description, answer, type, tcp, length, limit, expected.size());
         if (type == Type.SRV) {
-            checkAddresses(about, answer, instances, tcp);
+            checkAddresses(description, answer, instances, tcp);
         }
     }
 
-    private void checkSizes(String about, Message answer, int type, boolean tcp, int length, int limit, int expected) {
+    private void checkSizes(
+            String description, Message answer, int type, boolean tcp, int length, int limit, int expected) {
         int count = answer.getSection(Section.ANSWER).size();
         int chosen = type == Type.SRV || addressLimit == 0 ? expected : Math.min(expected, addressLimit);
-        assertThat(count).as(about).isBetween(1, chosen);
-        boolean cut = count < chosen;
-        assertThat(answer.getHeader().getFlag(Flags.TC)).as(about).isEqualTo(cut && flagged);
+        assertThat(count).as(description).isBetween(1, chosen);
+        boolean truncated = count < chosen;
+        assertThat(answer.getHeader().getFlag(Flags.TC)).as(description).isEqualTo(truncated && enableTruncate);
         if (tcp) {
             // Truncated where the next record would not fit.
-            assertThat(count == chosen || length > MAX_LENGTH - 300).as(about).isTrue();
+            assertThat(count == chosen || length > MAX_LENGTH - 300)
+                    .as(description)
+                    .isTrue();
             return;
         }
         if (limit == 512) {
-            assertThat(count).as(about).isLessThanOrEqualTo(Math.min(8, answerLimit));
+            assertThat(count).as(description).isLessThanOrEqualTo(Math.min(8, answerLimit));
         }
         if (count > 1) {
-            assertThat(length).as(about).isLessThanOrEqualTo(limit - SPARE_BYTES);
+            assertThat(length).as(description).isLessThanOrEqualTo(limit - SPARE_BYTES);
         }
     }
 
     /** Each target's address is included. Node metadata is included for all nodes, or for none if it does not fit. */
-    private void checkAddresses(String about, Message answer, List<Instance> instances, boolean tcp) {
+    private void checkAddresses(String description, Message answer, List<Instance> instances, boolean tcp) {
         Set<String> additional = new HashSet<>(TestDns.records(answer, Section.ADDITIONAL));
         Set<String> addresses = new HashSet<>();
         Set<String> strings = new HashSet<>();
@@ -185,10 +189,10 @@ final class RandomCatalogTest {
         }
         Set<String> all = new HashSet<>(addresses);
         all.addAll(strings);
-        boolean whole = metaInAdditional
+        boolean includesMeta = metaInAdditional
                 && answers.size() == instances.size()
                 && (tcp && instances.size() < 100 || additional.size() > addresses.size());
-        assertThat(additional).as(about).isEqualTo(whole ? all : addresses);
+        assertThat(additional).as(description).isEqualTo(includesMeta ? all : addresses);
     }
 
     /** semantics.md 10.8: TCP responses are limited to 1024 SRV records and 64 KiB. */

@@ -15,20 +15,20 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 final class Groups {
 
     private static final int MAX_UNKNOWN = 5;
-    private static final long LIFE_NANOS = TimeUnit.SECONDS.toNanos(4);
+    private static final long LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     private final String prefix;
-    private final List<Group> present = new ArrayList<>();
+    private final List<Group> active = new ArrayList<>();
     private final Set<String> all = new LinkedHashSet<>();
     private int created;
 
     /** A group's name, creation time and number of unknown outcomes. */
     private record Group(String name, long createdNanos, AtomicIntegerArray unknown) {}
 
-    Groups(String prefix, int atOnce) {
+    Groups(String prefix, int count) {
         this.prefix = prefix;
-        for (int slot = 0; slot < atOnce; slot++) {
-            present.add(create());
+        for (int slot = 0; slot < count; slot++) {
+            active.add(create());
         }
     }
 
@@ -39,20 +39,20 @@ final class Groups {
     }
 
     int size() {
-        return present.size();
+        return active.size();
     }
 
     synchronized String at(int slot) {
-        Group group = present.get(slot);
-        if (System.nanoTime() - group.createdNanos() > LIFE_NANOS
+        Group group = active.get(slot);
+        if (System.nanoTime() - group.createdNanos() > LIFETIME_NANOS
                 || group.unknown().get(0) >= MAX_UNKNOWN) {
-            present.set(slot, create());
+            active.set(slot, create());
         }
-        return present.get(slot).name();
+        return active.get(slot).name();
     }
 
     synchronized void unknownIn(String name) {
-        present.stream()
+        active.stream()
                 .filter(group -> group.name().equals(name))
                 .forEach(group -> group.unknown().incrementAndGet(0));
     }

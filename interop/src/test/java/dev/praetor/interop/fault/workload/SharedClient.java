@@ -32,13 +32,13 @@ final class SharedClient implements Client {
     private final Connections lines;
     private final SplittableRandom random;
     private final Tally tally;
-    private final List<Made> present = new ArrayList<>();
+    private final List<CreatedObject> present = new ArrayList<>();
 
     /** The expected text of each object, by path. */
     private final Map<String, String> acknowledged = new TreeMap<>();
 
     /** An existing object, with its name and its API path. */
-    private record Made(SharedKind kind, String name, String path) {}
+    private record CreatedObject(SharedKind kind, String name, String path) {}
 
     SharedClient(ClientRoute way, SplittableRandom random, Tally tally) {
         this.lines = new Connections(way);
@@ -52,7 +52,7 @@ final class SharedClient implements Client {
         if (present.isEmpty() || choice < 5 && present.size() < MAX_PRESENT) {
             return create(KINDS.get(random.nextInt(KINDS.size())));
         }
-        Made created = present.remove(random.nextInt(present.size()));
+        CreatedObject created = present.remove(random.nextInt(present.size()));
         acknowledged.remove(created.path());
         return choice < 8 ? change(created) : delete(created);
     }
@@ -64,12 +64,12 @@ final class SharedClient implements Client {
         response.ifPresent(body -> {
             Matcher key =
                     Pattern.compile("\"" + kind.key() + "\": ?\"([^\"]+)\"").matcher(body);
-            keep(new Made(kind, name, kind.directory() + (key.find() ? key.group(1) : name)), text);
+            keep(new CreatedObject(kind, name, kind.directory() + (key.find() ? key.group(1) : name)), text);
         });
         return response.isPresent();
     }
 
-    private boolean change(Made created) {
+    private boolean change(CreatedObject created) {
         String text = text();
         Optional<String> response = send(line -> line.put(
                 created.kind().pathToChange(created.path()), created.kind().body(created.name(), text)));
@@ -77,13 +77,13 @@ final class SharedClient implements Client {
         return response.isPresent();
     }
 
-    private boolean delete(Made created) {
+    private boolean delete(CreatedObject created) {
         Optional<String> response = send(line -> line.delete(created.path()));
         response.ifPresent(_ -> acknowledged.put(created.path(), DELETED));
         return response.isPresent();
     }
 
-    private void keep(Made created, String text) {
+    private void keep(CreatedObject created, String text) {
         present.add(created);
         acknowledged.put(created.path(), text);
     }

@@ -40,39 +40,39 @@ final class RuleTreeBuilder {
      * Derives intention rules from service rules, for services without an explicit intention rule (semantics.md 11.3).
      */
     void addIntentions(RuleTreeBuilder services) {
-        services.exact.forEach((name, level) -> exact.putIfAbsent(name, ofIntentions(level)));
-        services.prefixes.forEach((name, level) -> prefixes.putIfAbsent(name, ofIntentions(level)));
+        services.exact.forEach((name, level) -> exact.putIfAbsent(name, intentionLevel(level)));
+        services.prefixes.forEach((name, level) -> prefixes.putIfAbsent(name, intentionLevel(level)));
     }
 
-    private static Level ofIntentions(Level ofService) {
-        return ofService == Level.DENY ? Level.DENY : Level.READ;
+    private static Level intentionLevel(Level serviceLevel) {
+        return serviceLevel == Level.DENY ? Level.DENY : Level.READ;
     }
 
     /**
      * Builds the tree.
      *
-     * @param otherwise the level of names without a rule
+     * @param defaultLevel the level of names without a rule
      */
-    RuleTree build(Level otherwise) {
-        return isEmpty() ? RuleTree.of(otherwise) : RuleTreeLayout.tree(needed(otherwise), otherwise);
+    RuleTree build(Level defaultLevel) {
+        return isEmpty() ? RuleTree.of(defaultLevel) : RuleTreeLayout.tree(nonRedundant(defaultLevel), defaultLevel);
     }
 
     /** Returns the names whose levels differ from those inherited from the next shorter prefix, in byte order. */
-    private List<NameLevels> needed(Level otherwise) {
+    private List<NameLevels> nonRedundant(Level defaultLevel) {
         List<NameLevels> needed = new ArrayList<>();
-        Deque<NameLevels> shorter = new ArrayDeque<>();
-        shorter.addLast(new NameLevels(new byte[0], otherwise, otherwise));
+        Deque<NameLevels> ancestors = new ArrayDeque<>();
+        ancestors.addLast(new NameLevels(new byte[0], defaultLevel, defaultLevel));
         for (Name name : sortedNames()) {
-            while (!shorter.getLast().isPrefixOf(name.bytes())) {
-                shorter.removeLast();
+            while (!ancestors.getLast().isPrefixOf(name.bytes())) {
+                ancestors.removeLast();
             }
-            Level inherited = shorter.getLast().beyond();
+            Level inherited = ancestors.getLast().beyond();
             Level beyond = prefixes.getOrDefault(name.text(), inherited);
             Level at = exact.getOrDefault(name.text(), beyond);
             if (at != inherited || beyond != inherited) {
                 NameLevels levels = new NameLevels(name.bytes(), at, beyond);
                 needed.add(levels);
-                shorter.addLast(levels);
+                ancestors.addLast(levels);
             }
         }
         return needed;

@@ -17,8 +17,8 @@ final class ExportRules {
         for (int index = 0; index < services.size(); index++) {
             List<ServiceConsumer> consumers =
                     EntryValidation.list(services.get(index).consumers());
-            for (int place = 0; place < consumers.size(); place++) {
-                requireCommunity("Services[" + index + "].Consumers[" + place + "]: ", consumers.get(place));
+            for (int position = 0; position < consumers.size(); position++) {
+                requireCommunity("Services[" + index + "].Consumers[" + position + "]: ", consumers.get(position));
             }
         }
         for (int index = 0; index < services.size(); index++) {
@@ -27,21 +27,21 @@ final class ExportRules {
         return entry;
     }
 
-    private static void requireCommunity(String place, ServiceConsumer consumer) {
+    private static void requireCommunity(String position, ServiceConsumer consumer) {
         EntryValidation.require(
                 consumer.partition().isEmpty() || consumer.partition().equals("default"),
-                place + "partitions are an enterprise-only feature");
+                position + "partitions are an enterprise-only feature");
         EntryValidation.require(
-                consumer.samenessGroup().isEmpty(), place + "sameness-groups are an enterprise-only feature");
+                consumer.samenessGroup().isEmpty(), position + "sameness-groups are an enterprise-only feature");
     }
 
-    private static void require(String place, ExportedService service) {
+    private static void require(String position, ExportedService service) {
         List<ServiceConsumer> consumers = EntryValidation.list(service.consumers());
-        EntryValidation.require(!service.name().isEmpty(), place + ": service name cannot be empty");
-        EntryValidation.require(!consumers.isEmpty(), place + ": must have at least one consumer");
+        EntryValidation.require(!service.name().isEmpty(), position + ": service name cannot be empty");
+        EntryValidation.require(!consumers.isEmpty(), position + ": must have at least one consumer");
         for (int index = 0; index < consumers.size(); index++) {
             ServiceConsumer consumer = consumers.get(index);
-            String at = place + ".Consumers[" + index + "]: ";
+            String at = position + ".Consumers[" + index + "]: ";
             EntryValidation.require(
                     consumer.peer().isEmpty() || consumer.partition().isEmpty(),
                     at + "must define at most one of Peer, Partition, or SamenessGroup");

@@ -38,8 +38,8 @@ final class HttpRouteRules {
         List<HTTPRouteRule> rules = EntryValidation.list(entry.rules());
         for (int index = 0; index < rules.size(); index++) {
             List<HTTPMatch> matches = EntryValidation.list(rules.get(index).matches());
-            for (int place = 0; place < matches.size(); place++) {
-                require("Rule[" + index + "], Match[" + place + "], ", matches.get(place));
+            for (int position = 0; position < matches.size(); position++) {
+                require("Rule[" + index + "], Match[" + position + "], ", matches.get(position));
             }
         }
         return entry;
@@ -63,13 +63,13 @@ final class HttpRouteRules {
                 service.name(), Math.max(1, service.weight()), service.filters(), service.responseFilters());
     }
 
-    private static void require(String place, HTTPMatch match) {
+    private static void require(String position, HTTPMatch match) {
         EntryValidation.require(
                 match.method().isEmpty() || HttpMethods.isOne(match.method()),
-                place + "Method contains an invalid method " + GoQuote.quote(match.method()));
+                position + "Method contains an invalid method " + GoQuote.quote(match.method()));
         List<HTTPQueryMatch> queries = EntryValidation.list(match.query());
         for (int index = 0; index < queries.size(); index++) {
-            String at = place + "Query[" + index + "], ";
+            String at = position + "Query[" + index + "], ";
             EntryValidation.require(!queries.get(index).name().isEmpty(), at + "missing required Name field");
             EntryValidation.require(
                     QUERIES.contains(queries.get(index).match()),
@@ -77,7 +77,7 @@ final class HttpRouteRules {
         }
         List<HTTPHeaderMatch> headers = EntryValidation.list(match.headers());
         for (int index = 0; index < headers.size(); index++) {
-            String at = place + "Headers[" + index + "], ";
+            String at = position + "Headers[" + index + "], ";
             EntryValidation.require(!headers.get(index).name().isEmpty(), at + "missing required Name field");
             EntryValidation.require(
                     HEADERS.contains(headers.get(index).match()),
@@ -85,9 +85,10 @@ final class HttpRouteRules {
         }
         HTTPPathMatch path = match.path();
         EntryValidation.require(
-                PATHS.contains(path.match()), place + "Path, match type should be one of exact, prefix, or regex");
+                PATHS.contains(path.match()), position + "Path, match type should be one of exact, prefix, or regex");
         EntryValidation.require(
                 path.match().equals("regex") || path.value().startsWith("/"),
-                place + "Path, " + path.match() + " type match doesn't start with '/': " + GoQuote.quote(path.value()));
+                position + "Path, " + path.match() + " type match doesn't start with '/': "
+                        + GoQuote.quote(path.value()));
     }
 }

@@ -64,7 +64,7 @@ public record ClientEvents(Cluster cluster) implements Events {
                 });
     }
 
-    /** A failure must not cost the listener the remaining events. */
+    /** Logs a listener failure, so that the remaining events are still delivered. */
     private static void deliver(Consumer<? super Event> listener, Event event) {
         try {
             listener.accept(event);

@@ -48,8 +48,8 @@ final class AuthMethodWriter {
             throw new RpcException(
                     "Invalid Auth Method: invalid Name. Only alphanumeric characters, '-' and '_' are allowed");
         }
-        ACLAuthMethod present = tools.find(AclTables.AUTH_METHODS, method.name());
-        if (present != null && !method.type().isEmpty() && !method.type().equals(present.type())) {
+        ACLAuthMethod existing = tools.find(AclTables.AUTH_METHODS, method.name());
+        if (existing != null && !method.type().isEmpty() && !method.type().equals(existing.type())) {
             throw new RpcException("the Type field of an Auth Method is immutable");
         }
         if (!TYPES.contains(method.type())) {

@@ -53,11 +53,11 @@ final class BindingRuleWriter {
     }
 
     private void requireReplaceable(ACLBindingRule rule) {
-        ACLBindingRule present = tools.find(AclTables.BINDING_RULES, rule.id());
-        if (present == null) {
+        ACLBindingRule existing = tools.find(AclTables.BINDING_RULES, rule.id());
+        if (existing == null) {
             throw new RpcException("cannot find binding rule " + rule.id());
         }
-        if (!rule.authMethod().isEmpty() && !rule.authMethod().equals(present.authMethod())) {
+        if (!rule.authMethod().isEmpty() && !rule.authMethod().equals(existing.authMethod())) {
             throw new RpcException("the AuthMethod field of an Binding Rule is immutable");
         }
     }

@@ -98,18 +98,19 @@ final class PolicyWriter {
         if (!Uuids.isValid(policy.id())) {
             throw new RpcException("Policy ID invalid UUID");
         }
-        ACLPolicy present = tools.find(AclTables.POLICIES, policy.id());
-        if (present == null) {
+        ACLPolicy existing = tools.find(AclTables.POLICIES, policy.id());
+        if (existing == null) {
             throw new RpcException("cannot find policy " + policy.id());
         }
         if (!Builtin.isPolicy(policy.id())) {
             return;
         }
-        if (!Objects.equals(orEmpty(policy.datacenters()), orEmpty(present.datacenters()))) {
-            throw new RpcException("Changing the Datacenters of the " + present.name() + " policy is not permitted");
+        if (!Objects.equals(orEmpty(policy.datacenters()), orEmpty(existing.datacenters()))) {
+            throw new RpcException("Changing the Datacenters of the " + existing.name() + " policy is not permitted");
         }
-        if (!policy.rules().equals(present.rules())) {
-            throw new RpcException("Changing the Rules for the builtin " + present.name() + " policy is not permitted");
+        if (!policy.rules().equals(existing.rules())) {
+            throw new RpcException(
+                    "Changing the Rules for the builtin " + existing.name() + " policy is not permitted");
         }
     }
 

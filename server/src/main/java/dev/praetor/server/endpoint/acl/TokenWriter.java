@@ -118,29 +118,29 @@ final class TokenWriter {
         if (!Uuids.isValid(token.accessorId())) {
             throw new RpcException("AccessorID is not a valid UUID");
         }
-        ACLToken present = unexpired(token.accessorId());
-        if (present == null) {
+        ACLToken existing = unexpired(token.accessorId());
+        if (existing == null) {
             throw new RpcException("Cannot find token \"" + token.accessorId() + "\"");
         }
-        if (!token.secretId().isEmpty() && !token.secretId().equals(present.secretId())) {
+        if (!token.secretId().isEmpty() && !token.secretId().equals(existing.secretId())) {
             throw new RpcException("Changing a token's SecretID is not permitted");
         }
-        if (token.local() != present.local()) {
+        if (token.local() != existing.local()) {
             throw new RpcException("Cannot toggle local mode of " + token.accessorId());
         }
-        if (!token.authMethod().isEmpty() && !token.authMethod().equals(present.authMethod())) {
+        if (!token.authMethod().isEmpty() && !token.authMethod().equals(existing.authMethod())) {
             throw new RpcException("Cannot change AuthMethod of " + token.accessorId());
         }
         boolean otherEnd =
-                token.expirationTime() != null && !Objects.equals(token.expirationTime(), present.expirationTime());
+                token.expirationTime() != null && !Objects.equals(token.expirationTime(), existing.expirationTime());
         if (!token.expirationTtl().isZero() || otherEnd) {
             throw new RpcException("Cannot change expiration time of " + token.accessorId());
         }
         return ACLTokenBuilder.from(token)
-                .secretId(present.secretId())
-                .authMethod(present.authMethod())
-                .expirationTime(present.expirationTime())
-                .createTime(present.createTime())
+                .secretId(existing.secretId())
+                .authMethod(existing.authMethod())
+                .expirationTime(existing.expirationTime())
+                .createTime(existing.createTime())
                 .build();
     }
 
@@ -198,11 +198,12 @@ final class TokenWriter {
         if (accessor.equals(Builtin.ANONYMOUS_ACCESSOR)) {
             throw new RpcException("Delete operation not permitted on the anonymous token");
         }
-        ACLToken present = tools.find(AclTables.TOKENS, accessor);
-        if (present != null && present.secretId().equals(request.writeRequest().token())) {
+        ACLToken existing = tools.find(AclTables.TOKENS, accessor);
+        if (existing != null
+                && existing.secretId().equals(request.writeRequest().token())) {
             throw new RpcException("Deletion of the request's authorization token is not permitted");
         }
-        if (tools.isWrittenInPrimary(present)) {
+        if (tools.isWrittenInPrimary(existing)) {
             return tools.atPrimary(
                     AclMethods.TOKEN_DELETE,
                     AclMethods.withDatacenter(request, tools.primary().name()));

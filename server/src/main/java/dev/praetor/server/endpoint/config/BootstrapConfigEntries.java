@@ -80,14 +80,14 @@ public final class BootstrapConfigEntries implements LeaderTask {
         String[] errors = new String[pending.size()];
         AtomicInteger unfinished = new AtomicInteger(pending.size());
         for (int index = 0; index < pending.size(); index++) {
-            int place = index;
-            ConfigEntry entry = EntryHash.hashed(pending.get(place).stored(0, ABSENT));
+            int position = index;
+            ConfigEntry entry = EntryHash.hashed(pending.get(position).stored(0, ABSENT));
             ConfigEntryRequest request =
                     new ConfigEntryRequest(datacenter, ConfigEntryRequest.UPSERT_CAS, entry, NO_TOKEN);
             consensus
                     .apply(new Command(MessageType.CONFIG_ENTRY, request), term)
                     .whenDone(outcome -> {
-                        errors[place] = Submission.error(outcome);
+                        errors[position] = Submission.error(outcome);
                         if (unfinished.decrementAndGet() == 0) {
                             afterPass(term, pending, errors);
                         }
@@ -101,17 +101,17 @@ public final class BootstrapConfigEntries implements LeaderTask {
             return;
         }
         List<ConfigEntry> failed = IntStream.range(0, errors.length)
-                .filter(place -> !errors[place].isEmpty())
+                .filter(position -> !errors[position].isEmpty())
                 .mapToObj(written::get)
                 .toList();
         if (failed.size() < written.size()) {
             writeAll(term, failed);
             return;
         }
-        for (int place = 0; place < errors.length; place++) {
-            ConfigEntry entry = written.get(place);
+        for (int position = 0; position < errors.length; position++) {
+            ConfigEntry entry = written.get(position);
             LOG.atError()
-                    .addKeyValue("error", errors[place])
+                    .addKeyValue("error", errors[position])
                     .log("Failed to apply configuration entry " + entry.kind() + "/" + entry.name());
         }
     }

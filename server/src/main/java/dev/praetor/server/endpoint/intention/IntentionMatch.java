@@ -72,9 +72,9 @@ public final class IntentionMatch implements ServiceMethod<IntentionQueryRequest
             throw new RpcException(MatchLimits.RESULT_TOO_LARGE);
         }
         if (!bySource) {
-            for (int place = 0; place < names.size(); place++) {
+            for (int i = 0; i < names.size(); i++) {
                 IntentionPermissions.requireStoredDestination(
-                        permissions, Resource.INTENTION, names.get(place), matches.get(place));
+                        permissions, Resource.INTENTION, names.get(i), matches.get(i));
             }
         }
         return response;
@@ -89,8 +89,8 @@ public final class IntentionMatch implements ServiceMethod<IntentionQueryRequest
     }
 
     private static List<@Nullable List<Intention>> orNone(List<List<Intention>> matches) {
-        List<@Nullable List<Intention>> shown = new ArrayList<>();
-        matches.forEach(match -> shown.add(match.isEmpty() ? null : match));
-        return shown;
+        List<@Nullable List<Intention>> lists = new ArrayList<>();
+        matches.forEach(match -> lists.add(match.isEmpty() ? null : match));
+        return lists;
     }
 }

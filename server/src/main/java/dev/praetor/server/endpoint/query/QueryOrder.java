@@ -70,9 +70,9 @@ public final class QueryOrder {
             return limited(mixed, limit);
         }
         List<CheckServiceNode> sorted = new ArrayList<>(nearest.nearestFirst(mixed, node, QueryOrder::node));
-        for (int place = 0; place < Math.min(FIRST, sorted.size()); place++) {
-            if (Names.same(node(sorted.get(place)), node)) {
-                Collections.swap(sorted, 0, place);
+        for (int position = 0; position < Math.min(FIRST, sorted.size()); position++) {
+            if (Names.same(node(sorted.get(position)), node)) {
+                Collections.swap(sorted, 0, position);
                 break;
             }
         }

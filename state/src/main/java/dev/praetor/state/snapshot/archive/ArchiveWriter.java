@@ -122,8 +122,8 @@ public final class ArchiveWriter {
     /** A size of 8 GiB or more, as GNU's tar writes it. */
     private static void binary(byte[] block, long size) {
         block[124] = (byte) 0x80;
-        for (int place = 0; place < Long.BYTES; place++) {
-            block[135 - place] = (byte) (size >>> (Byte.SIZE * place));
+        for (int position = 0; position < Long.BYTES; position++) {
+            block[135 - position] = (byte) (size >>> (Byte.SIZE * position));
         }
     }
 

@@ -104,8 +104,8 @@ final class Gunzip extends InputStream {
             return false;
         }
         byte[] fixed = new byte[10];
-        for (int place = 0; place < fixed.length; place++) {
-            fixed[place] = (byte) take();
+        for (int position = 0; position < fixed.length; position++) {
+            fixed[position] = (byte) take();
         }
         if (fixed[0] != 0x1f || fixed[1] != (byte) 0x8b || fixed[2] != 8) {
             throw new ArchiveException(INVALID_HEADER);
@@ -115,7 +115,7 @@ final class Gunzip extends InputStream {
         int flags = fixed[3];
         if ((flags & EXTRA) != 0) {
             int length = summed(headerSum) | summed(headerSum) << 8;
-            for (int place = 0; place < length; place++) {
+            for (int position = 0; position < length; position++) {
                 summed(headerSum);
             }
         }
@@ -147,8 +147,8 @@ final class Gunzip extends InputStream {
 
     private long little(int size) throws IOException {
         long value = 0;
-        for (int place = 0; place < size; place++) {
-            value |= (long) take() << (Byte.SIZE * place);
+        for (int position = 0; position < size; position++) {
+            value |= (long) take() << (Byte.SIZE * position);
         }
         return value;
     }

@@ -117,8 +117,8 @@ final class TarReader {
     private static void requireSum(byte[] block) throws ArchiveException {
         long unsigned = 0;
         long signed = 0;
-        for (int place = 0; place < BLOCK; place++) {
-            byte each = place >= 148 && place < 156 ? (byte) ' ' : block[place];
+        for (int position = 0; position < BLOCK; position++) {
+            byte each = position >= 148 && position < 156 ? (byte) ' ' : block[position];
             unsigned += each & 0xff;
             signed += each;
         }
@@ -150,11 +150,11 @@ final class TarReader {
 
     private static long binary(byte[] block, int from, int length) throws ArchiveException {
         long value = block[from] & 0x7f;
-        for (int place = from + 1; place < from + length; place++) {
+        for (int position = from + 1; position < from + length; position++) {
             if (value >>> (Long.SIZE - Byte.SIZE - 1) != 0) {
                 throw new ArchiveException(INVALID);
             }
-            value = value << Byte.SIZE | (block[place] & 0xff);
+            value = value << Byte.SIZE | (block[position] & 0xff);
         }
         return value;
     }

@@ -94,8 +94,8 @@ final class MatchRead implements Handler {
 
     private static byte[] encode(List<String> names, List<@Nullable List<Intention>> matches) {
         Map<String, List<Intention>> byName = new HashMap<>();
-        for (int place = 0; place < names.size(); place++) {
-            byName.put(names.get(place), matches.get(place));
+        for (int position = 0; position < names.size(); position++) {
+            byName.put(names.get(position), matches.get(position));
         }
         return JsonWriter.encode(byName, Codecs.map(Codecs.list(IntentionCodec.INSTANCE)));
     }

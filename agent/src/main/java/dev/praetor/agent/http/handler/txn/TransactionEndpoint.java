@@ -55,12 +55,12 @@ public final class TransactionEndpoint implements Handler {
         if (request.bodyLength() > limit) {
             throw Responses.tooLarge(request.bodyLength(), limit, "txn_max_req_len");
         }
-        List<TxnOp> given = read(request);
-        if (given.size() > MAX_OPERATIONS) {
+        List<TxnOp> decoded = read(request);
+        if (decoded.size() > MAX_OPERATIONS) {
             throw new HttpError(
-                    413, "Transaction contains too many operations (" + given.size() + " > " + MAX_OPERATIONS + ")");
+                    413, "Transaction contains too many operations (" + decoded.size() + " > " + MAX_OPERATIONS + ")");
         }
-        Operations operations = Operations.of(given, api.datacenter());
+        Operations operations = Operations.of(decoded, api.datacenter());
         return operations.onlyReads() ? read(request, operations) : write(request, operations);
     }
 
@@ -76,8 +76,8 @@ public final class TransactionEndpoint implements Handler {
         TxnRequest call =
                 new TxnRequest(common.datacenter(request), operations.list(), new WriteRequest(common.token(request)));
         return api.router().call(TxnMethods.APPLY, call, common.caller(request)).map(response -> {
-            TxnResponse shown = shown(response.value());
-            return response(shown, JsonWriter.encode(shown, TxnResponseCodec.INSTANCE));
+            TxnResponse normalized = normalize(response.value());
+            return response(normalized, JsonWriter.encode(normalized, TxnResponseCodec.INSTANCE));
         });
     }
 
@@ -86,9 +86,9 @@ public final class TransactionEndpoint implements Handler {
         TxnReadRequest call = new TxnReadRequest(common.datacenter(request), operations.list(), options);
         return api.router().call(TxnMethods.READ, call, common.caller(request)).map(response -> {
             TxnReadResponse value = response.value();
-            TxnResponse shown = shown(value.response());
-            TxnReadResponse read = new TxnReadResponse(shown, meta(value.meta()));
-            return response(shown, JsonWriter.encode(read, TxnReadResponseCodec.INSTANCE))
+            TxnResponse normalized = normalize(value.response());
+            TxnReadResponse read = new TxnReadResponse(normalized, meta(value.meta()));
+            return response(normalized, JsonWriter.encode(read, TxnReadResponseCodec.INSTANCE))
                     .with(QueryMetaHeaders.contact(value.meta()));
         });
     }
@@ -102,7 +102,7 @@ public final class TransactionEndpoint implements Handler {
     }
 
     /** Sets the results to null if there are errors, and the errors to null otherwise. */
-    private static TxnResponse shown(TxnResponse response) {
+    private static TxnResponse normalize(TxnResponse response) {
         List<TxnError> errors = response.errors();
         if (errors != null && !errors.isEmpty()) {
             return new TxnResponse(null, errors);
@@ -111,7 +111,7 @@ public final class TransactionEndpoint implements Handler {
         return new TxnResponse(results == null ? List.of() : results, null);
     }
 
-    private static Response response(TxnResponse shown, byte[] json) {
-        return new Response(shown.errors() == null ? 200 : 409, Response.JSON, List.of(), Body.of(json));
+    private static Response response(TxnResponse normalized, byte[] json) {
+        return new Response(normalized.errors() == null ? 200 : 409, Response.JSON, List.of(), Body.of(json));
     }
 }

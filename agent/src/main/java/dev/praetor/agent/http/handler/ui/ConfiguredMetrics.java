@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConfiguredMetrics implements LocalHandler {
 
-    private record Made(UiConfig config, LocalHandler handler) {}
+    private record CachedHandler(UiConfig config, LocalHandler handler) {}
 
     private final Supplier<UiConfig> config;
     private final Executor executor;
-    private volatile @Nullable Made created;
+    private volatile @Nullable CachedHandler created;
 
     ConfiguredMetrics(Supplier<UiConfig> config, Executor executor) {
         this.config = config;
@@ -33,9 +33,9 @@ final class ConfiguredMetrics implements LocalHandler {
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {
         UiConfig current = config.get();
-        Made last = created;
+        CachedHandler last = created;
         if (last == null || !last.config().equals(current)) {
-            last = new Made(current, handler(current));
+            last = new CachedHandler(current, handler(current));
             created = last;
         }
         return last.handler().handle(request);
