@@ -15,7 +15,7 @@ const OPEN: Readonly<Record<string, readonly PageCase[]>> = {
         ['services', 'services', 'basket'],
         ['service', 'services/basket/instances', 'connection refused'],
         ['service-tags', 'services/basket/tags', 'blue'],
-        ['service-topology', 'services/basket/topology', 'service mesh'],
+        ['service-topology', 'services/basket/topology', 'No upstreams'],
         ['instance', 'services/basket/instances/fra-3/basket-3/health-checks', 'connection refused'],
         ['instance-addresses', 'services/basket/instances/fra-3/basket-3/addresses', '10.0.1.13'],
         ['instance-metadata', 'services/basket/instances/fra-3/basket-3/metadata', 'team'],
@@ -36,7 +36,7 @@ const OPEN: Readonly<Record<string, readonly PageCase[]>> = {
         ['key-create', 'kv/shop/create', /new key/i],
     ],
     others: [
-        ['intentions', 'intentions', 'service mesh'],
+        ['intentions', 'intentions', 'No intentions'],
         ['peers', 'peers', /peer/i],
         ['access-off', 'acls/tokens', /ACLs are disabled/],
         ['settings', '../settings', /dark/i],

@@ -41,6 +41,25 @@ export interface Weights {
     readonly Warning: number;
 }
 
+export interface ProxyConfig {
+    readonly DestinationServiceID?: string;
+    readonly Upstreams?: readonly {
+        readonly DestinationName: string;
+        readonly DestinationType?: string;
+        readonly Datacenter?: string;
+        readonly LocalBindAddress?: string;
+        readonly LocalBindPort?: number;
+        readonly LocalBindSocketPath?: string;
+    }[];
+    readonly Expose?: {
+        readonly Paths?: readonly {
+            readonly Path: string;
+            readonly ListenerPort: number;
+            readonly LocalPathPort: number;
+        }[];
+    };
+}
+
 export interface ServiceInstance {
     readonly ID: string;
     readonly Service: string;
@@ -51,6 +70,7 @@ export interface ServiceInstance {
     readonly Meta: Readonly<Record<string, string>> | null;
     readonly Port: number;
     readonly SocketPath?: string;
+    readonly Proxy?: ProxyConfig;
     readonly Weights: Weights;
     readonly CreateIndex: number;
     readonly ModifyIndex: number;

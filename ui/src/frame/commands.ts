@@ -16,11 +16,14 @@ const ACTIONS: readonly Command[] = [
     { name: 'New token', icon: 'plus', words: 'create acl access', to: 'acls/tokens/create' },
     { name: 'New policy', icon: 'plus', words: 'create acl access rules', to: 'acls/policies/create' },
     { name: 'New role', icon: 'plus', words: 'create acl access', to: 'acls/roles/create' },
+    { name: 'New intention', icon: 'plus', words: 'create mesh allow deny', to: 'intentions/create' },
+    { name: 'Check connection', icon: 'mesh', words: 'mesh intention explain why', to: 'intentions/check' },
     { name: 'Check access', icon: 'access', words: 'acl permission denied access explain why', to: 'acls/why' },
 ];
 
 const PAGES: readonly Command[] = [
     ...SECTIONS.map(({ name, icon, path }) => ({ name, icon, words: `page ${path}`, to: path })),
+    { name: 'Proxies', icon: 'mesh', words: 'page mesh envoy sidecar', to: 'intentions/proxies' },
     { name: 'Policies', icon: 'access', words: 'page acl rules', to: 'acls/policies' },
     { name: 'Roles', icon: 'access', words: 'page acl', to: 'acls/roles' },
     { name: 'Auth methods', icon: 'access', words: 'page acl login', to: 'acls/auth-methods' },

@@ -2,6 +2,7 @@ import type { ComponentType } from 'preact';
 import { accessPage } from './access/pages';
 import { catalogPage } from './catalog/pages';
 import { keysPage } from './keys/pages';
+import { meshPage } from './mesh/pages';
 import { NotFound } from './NotFound';
 import { Overview } from './overview/Overview';
 
@@ -10,5 +11,5 @@ export function pageFor(segments: readonly string[]): ComponentType {
     if ((segments[0] || 'overview') === 'overview') {
         return Overview;
     }
-    return catalogPage(segments) ?? keysPage(segments) ?? accessPage(segments) ?? NotFound;
+    return catalogPage(segments) ?? keysPage(segments) ?? meshPage(segments) ?? accessPage(segments) ?? NotFound;
 }

@@ -28,14 +28,21 @@ const FORMS: Record<State, JSX.Element> = {
     maintenance: <path d="M8 1.5a6.5 6.5 0 1 0 0 13 6.5 6.5 0 0 0 0-13zM6.2 5.5v5M9.8 5.5v5" />,
 };
 
+interface StatusProps {
+    readonly health: State;
+    readonly bare?: boolean;
+    /** Replaces the state's usual name. */
+    readonly label?: string;
+}
+
 /** A health icon and its label. With `bare`, the label is visually hidden. */
-export function Status({ health, bare = false }: { health: State; bare?: boolean }): JSX.Element {
+export function Status({ health, bare = false, label = WORDS[health] }: StatusProps): JSX.Element {
     return (
-        <span class={`status ${health}${bare ? ' bare' : ''}`} title={bare ? WORDS[health] : undefined}>
+        <span class={`status ${health}${bare ? ' bare' : ''}`} title={bare ? label : undefined}>
             <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true" focusable="false">
                 {FORMS[health]}
             </svg>
-            <span class={bare ? 'visually-hidden' : undefined}>{WORDS[health]}</span>
+            <span class={bare ? 'visually-hidden' : undefined}>{label}</span>
         </span>
     );
 }

@@ -27,7 +27,7 @@ export function Tabs({ base, tabs, current }: { base: string; tabs: readonly Tab
             {tabs.map((tab) => (
                 <Link
                     key={tab.path}
-                    to={`${base}/${tab.path}`}
+                    to={base === '' ? tab.path : `${base}/${tab.path}`}
                     aria-current={tab.path === current ? 'page' : undefined}
                 >
                     {tab.name}

@@ -2,14 +2,14 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Policy } from '../../api/acl';
 import { read, withQuery } from '../../api/client';
+import { EditForm } from '../../part/EditForm';
 import { Page } from '../../part/Page';
 import { useDatacenter, useParameter } from '../../route/router';
-import { EditForm } from './EditForm';
 import { PolicyFields, type PolicyText } from './PolicyFields';
 
 const EMPTY: PolicyText = { Name: '', Description: '', Rules: '' };
 
-import { useReplace } from './useReplace';
+import { useReplace } from '../../part/useReplace';
 
 /** The form for a new policy. The `rules` parameter prefills a missing rule. */
 export function NewPolicy(): JSX.Element {

@@ -2,11 +2,11 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Role } from '../../api/acl';
 import { read, withQuery } from '../../api/client';
+import { EditForm } from '../../part/EditForm';
 import { Page } from '../../part/Page';
+import { useReplace } from '../../part/useReplace';
 import { useDatacenter } from '../../route/router';
-import { EditForm } from './EditForm';
 import { RoleFields, type RoleText } from './RoleFields';
-import { useReplace } from './useReplace';
 
 export function NewRole(): JSX.Element {
     const datacenter = useDatacenter();

@@ -2,14 +2,14 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Token } from '../../api/acl';
 import { read, withQuery } from '../../api/client';
+import { EditForm } from '../../part/EditForm';
 import { Page } from '../../part/Page';
+import { useReplace } from '../../part/useReplace';
 import { useDatacenter } from '../../route/router';
 import { showSecret } from '../../session/NewSecret';
 import { goDuration } from '../../text/goDuration';
-import { EditForm } from './EditForm';
 import { GrantsField } from './GrantsField';
 import { type Grant, holderOf } from './grants';
-import { useReplace } from './useReplace';
 
 const TTLS = ['1h', '8h', '1d', '7d', '30d', '365d'];
 

@@ -1,13 +1,13 @@
 import type { JSX } from 'preact';
 import { ANONYMOUS, type Token } from '../../api/acl';
 import { read, withQuery } from '../../api/client';
+import { DeleteButton } from '../../part/DeleteButton';
 import { attempt } from '../../part/notices';
 import { Link, useDatacenter, useNavigate } from '../../route/router';
 import { showSecret } from '../../session/NewSecret';
 import { switchToken } from '../../session/ownToken';
 import { usePermission } from '../../session/usePermission';
 import { useSession } from '../../session/useSession';
-import { DeleteButton } from './DeleteButton';
 import { isReadable } from './Secret';
 import { tokenName } from './tokenName';
 

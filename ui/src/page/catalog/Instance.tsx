@@ -5,7 +5,6 @@ import { useLive } from '../../api/live';
 import type { Instance as Registered } from '../../api/records';
 import { Copy } from '../../part/Copy';
 import { FactRow } from '../../part/FactRow';
-import { MeshPlaceholder } from '../../part/MeshPlaceholder';
 import { Page } from '../../part/Page';
 import { Pairs } from '../../part/Pairs';
 import { Empty, Loading } from '../../part/Problem';
@@ -17,6 +16,7 @@ import { pathOf } from '../../route/address';
 import { Link, useAddress, useDatacenter } from '../../route/router';
 import { placeOf } from '../../text/place';
 import { quote } from '../../text/serverFilter';
+import { ExposedPaths, Upstreams } from '../mesh/ProxyConfig';
 import { NotFound } from '../NotFound';
 import { Checks } from './Checks';
 import { combinedHealth, instanceRow } from './instanceRows';
@@ -26,8 +26,7 @@ import { NamedProblem } from './NamedProblem';
 import { RemoveInstance } from './Remove';
 import { nameOf } from './serviceRows';
 
-const MESH_TABS = ['upstreams', 'exposed-paths'];
-const TABS = ['health-checks', 'addresses', 'metadata'];
+const TABS = ['health-checks', 'addresses', 'metadata', 'upstreams', 'exposed-paths'];
 
 /** A service instance with its checks, addresses and metadata. */
 export function Instance(): JSX.Element {
@@ -44,7 +43,7 @@ export function Instance(): JSX.Element {
     const row = found && instanceRow(found);
     const failing = (found?.Checks ?? []).filter((check) => check.Status !== 'passing');
     const causes = useCauses(withQuery('/v1/praetor/explain/health', { dc, node, id }), failing);
-    if (!MESH_TABS.includes(current) && !TABS.includes(current)) {
+    if (!TABS.includes(current)) {
         return <NotFound />;
     }
     return (
@@ -99,6 +98,8 @@ export function Instance(): JSX.Element {
                                 count: sizeOf(found.Service.TaggedAddresses),
                             },
                             { path: 'metadata', name: 'Metadata', count: sizeOf(found.Service.Meta) },
+                            { path: 'upstreams', name: 'Upstreams' },
+                            { path: 'exposed-paths', name: 'Exposed paths' },
                         ]}
                     />
                     {current === 'health-checks' && (
@@ -109,7 +110,8 @@ export function Instance(): JSX.Element {
                     )}
                     {current === 'addresses' && <Pairs what="tagged addresses" pairs={placesOf(found)} />}
                     {current === 'metadata' && <Pairs what="metadata" pairs={found.Service.Meta} />}
-                    {MESH_TABS.includes(current) && <MeshPlaceholder what="Upstreams and exposed paths" />}
+                    {current === 'upstreams' && <Upstreams instance={found} />}
+                    {current === 'exposed-paths' && <ExposedPaths instance={found} />}
                 </>
             )}
         </Page>

@@ -6,7 +6,7 @@ import { useLive } from '../../api/live';
 import type { Instance } from '../../api/records';
 import { FactRow } from '../../part/FactRow';
 import { Icon } from '../../part/Icon';
-import { MeshPlaceholder } from '../../part/MeshPlaceholder';
+import { NotAvailable } from '../../part/NotAvailable';
 import { Page } from '../../part/Page';
 import { Empty, Loading } from '../../part/Problem';
 import { Status } from '../../part/Status';
@@ -16,6 +16,7 @@ import { useAddress, useDatacenter } from '../../route/router';
 import { settings } from '../../settings';
 import { dashboardAddress } from '../../text/dashboard';
 import { count } from '../../text/numbers';
+import { MESH_TABS } from '../mesh/serviceTabs';
 import { NotFound } from '../NotFound';
 import { dnsFact } from './dnsFact';
 import { InstanceList } from './InstanceList';
@@ -26,8 +27,8 @@ import { PartialResults } from './PartialResults';
 import { ServiceTags, tagCounts } from './ServiceTags';
 import { stateOf } from './serviceState';
 
-/** The service mesh tabs of Consul's UI. */
-const MESH_TABS = ['topology', 'intentions', 'routing', 'services', 'upstreams'];
+/** The gateway tabs of Consul's UI. */
+const GATEWAY_TABS = ['services', 'upstreams'];
 
 const PARENT = { to: 'services', name: 'Services' };
 
@@ -45,14 +46,15 @@ export function Service(): JSX.Element {
     const causes = useCauses(withQuery('/v1/praetor/explain/health', { dc, service: name }), failing);
     const state = stateOf(rows.map(combinedHealth));
     const current = tab || 'instances';
-    if (MESH_TABS.includes(current)) {
+    if (GATEWAY_TABS.includes(current)) {
         return (
             <Page title={name} parent={{ to: pathOf('services', name), name }}>
-                <MeshPlaceholder what="Topology, intentions and routing" />
+                <NotAvailable what="Gateways" />
             </Page>
         );
     }
-    if (current !== 'instances' && current !== 'tags') {
+    const MeshTab = MESH_TABS.find(({ path }) => path === current)?.component;
+    if (MeshTab === undefined && current !== 'instances' && current !== 'tags') {
         return <NotFound />;
     }
     return (
@@ -66,8 +68,9 @@ export function Service(): JSX.Element {
         >
             {error && <NamedProblem error={error} name={name} />}
             {value === undefined && !error && <Loading />}
-            {value?.length === 0 && <Gone />}
-            {rows.length > 0 && (
+            {value?.length === 0 && !MeshTab && <Gone />}
+            {/* Intentions and routing also apply to a name without instances. */}
+            {(rows.length > 0 || (value && MeshTab)) && (
                 <>
                     {isFiltered && <PartialResults what="instances" />}
                     <FactRow
@@ -85,9 +88,12 @@ export function Service(): JSX.Element {
                         tabs={[
                             { path: 'instances', name: 'Instances', count: rows.length },
                             { path: 'tags', name: 'Tags', count: tags.length },
+                            ...MESH_TABS,
                         ]}
                     />
-                    {current === 'tags' ? (
+                    {MeshTab ? (
+                        <MeshTab service={name} />
+                    ) : current === 'tags' ? (
                         <ServiceTags service={name} tags={tags} total={rows.length} />
                     ) : (
                         <>

@@ -1,6 +1,5 @@
 import type { ComponentType } from 'preact';
 import { Instance } from './Instance';
-import { Intentions, Peers } from './meshPages';
 import { Node } from './Node';
 import { Nodes } from './Nodes';
 import { Service } from './Service';
@@ -13,10 +12,6 @@ export function catalogPage([section, name = '', part, node = '']: readonly stri
             return name === '' ? Services : part === 'instances' && node !== '' ? Instance : Service;
         case 'nodes':
             return name === '' ? Nodes : Node;
-        case 'intentions':
-            return Intentions;
-        case 'peers':
-            return Peers;
         default:
             return undefined;
     }

@@ -1,5 +1,5 @@
 import { useCallback } from 'preact/hooks';
-import { useNavigate } from '../../route/router';
+import { useNavigate } from '../route/router';
 
 /** Navigates by replacing the history entry, so Back does not return to a deleted object or a submitted form. */
 export function useReplace(): (path: string) => void {

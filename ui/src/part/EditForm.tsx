@@ -1,11 +1,11 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { confirm } from '../../part/dialogs';
-import { FormError } from '../../part/FormError';
-import { Missing } from '../../part/Missing';
-import { notify } from '../../part/notices';
-import { useSubmit } from '../../part/useSubmit';
-import { useUnsaved } from '../../part/useUnsaved';
-import { usePermission } from '../../session/usePermission';
+import { usePermission } from '../session/usePermission';
+import { confirm } from './dialogs';
+import { FormError } from './FormError';
+import { Missing } from './Missing';
+import { notify } from './notices';
+import { useSubmit } from './useSubmit';
+import { useUnsaved } from './useUnsaved';
 import './EditForm.css';
 
 interface EditFormProps {
@@ -18,13 +18,20 @@ interface EditFormProps {
     readonly onDiscard?: () => void;
     /** Whether saving creates the object. */
     readonly isNew?: boolean;
+    /** The ACL resource that needs write permission. The default is `acl`. */
+    readonly resource?: string;
+    /** The name within the resource. */
+    readonly segment?: string;
+    /** Leaves the permission check to the servers, because it depends on what the user enters. */
+    readonly isUnchecked?: boolean;
     readonly children: ComponentChildren;
 }
 
-/** A form for an ACL object. Without write permission, it is read-only and shows the missing rule. */
+/** A form for a stored object. Without write permission, it is read-only and shows the missing rule. */
 export function EditForm(props: EditFormProps): JSX.Element {
     const { what, isChanged, isOutdated = false, onSave, onDiscard, isNew = false, children } = props;
-    const mayWrite = usePermission('acl', 'write') !== false;
+    const { resource = 'acl', segment = '', isUnchecked = false } = props;
+    const mayWrite = usePermission(resource, 'write', segment) !== false || isUnchecked;
     const { run, error, isBusy, forget } = useSubmit();
     useUnsaved(isChanged && !isBusy);
     const save = async () => {
@@ -55,7 +62,7 @@ export function EditForm(props: EditFormProps): JSX.Element {
             <fieldset class="stack" disabled={!mayWrite}>
                 {children}
             </fieldset>
-            {!mayWrite && <Missing resource="acl" access="write" what={`edit this ${what}`} />}
+            {!mayWrite && <Missing resource={resource} segment={segment} access="write" what={`edit this ${what}`} />}
             <FormError error={error} />
             {isOutdated && (
                 <p class="edit-form-news" role="status">

@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
-import { read } from '../../api/client';
-import { refresh, stop } from '../../api/live';
-import { confirm } from '../../part/dialogs';
-import { attempt, notify } from '../../part/notices';
-import { usePermission } from '../../session/usePermission';
+import { read } from '../api/client';
+import { refresh, stop } from '../api/live';
+import { usePermission } from '../session/usePermission';
+import { confirm } from './dialogs';
+import { attempt, notify } from './notices';
 import { useReplace } from './useReplace';
 
 interface DeleteButtonProps {
@@ -16,12 +16,17 @@ interface DeleteButtonProps {
     readonly back: string;
     /** Describes the consequences, based on current server data. */
     readonly warning: () => Promise<string>;
+    /** The ACL resource that needs write permission. The default is `acl`. */
+    readonly resource?: string;
+    /** The name within the resource. */
+    readonly segment?: string;
 }
 
-/** Deletes an ACL object after confirmation. Hidden if the token lacks permission. */
-export function DeleteButton({ what, name, path, back, warning }: DeleteButtonProps): JSX.Element | null {
+/** Deletes an object after confirmation. Hidden if the token lacks permission. */
+export function DeleteButton(props: DeleteButtonProps): JSX.Element | null {
+    const { what, name, path, back, warning, resource = 'acl', segment = '' } = props;
     const go = useReplace();
-    if (usePermission('acl', 'write') === false) {
+    if (usePermission(resource, 'write', segment) === false) {
         return null;
     }
     const remove = async () => {
@@ -34,11 +39,13 @@ export function DeleteButton({ what, name, path, back, warning }: DeleteButtonPr
         if (!isConfirmed) {
             return;
         }
-        stop('/v1/acl/');
+        // Queries for the object would fail once it is gone.
+        const prefix = path.split('/', 3).join('/');
+        stop(prefix);
         try {
             await read(path, { method: 'DELETE' });
         } catch (error) {
-            refresh('/v1/acl/');
+            refresh(prefix);
             throw error;
         }
         go(back);
