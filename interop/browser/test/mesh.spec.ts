@@ -71,7 +71,11 @@ test('intentions are created, searched, edited and deleted', async ({ page, laun
 test('a service shows its topology, routing and proxies', async ({ page, launch }) => {
     const agent = await launch({ node: 'server' });
     await agent.ready();
-    const features = await agent.get('/v1/praetor/features');
+    const chainRequests: string[] = [];
+    page.on(
+        'request',
+        (request) => /discovery-chain|connect\/ca/.test(request.url()) && chainRequests.push(request.url()),
+    );
     await agent.put('/v1/agent/service/register', { Name: 'plain' });
     for (const [path, text] of [
         ['services/plain/topology', 'No upstreams'],
@@ -81,7 +85,7 @@ test('a service shows its topology, routing and proxies', async ({ page, launch 
         await open(page, agent, path);
         await expect(page.getByText(text).first()).toBeVisible();
     }
-    expect(await agent.get('/v1/praetor/features'), 'looking does not enable the mesh').toEqual(features);
+    expect(chainRequests, 'these would initialize the CA').toEqual([]);
 
     await registerProxy(agent, 'web', 8000, [{ DestinationName: 'api', LocalBindPort: 9191 }]);
     await registerProxy(agent, 'api', 9000, []);
@@ -100,7 +104,7 @@ test('a service shows its topology, routing and proxies', async ({ page, launch 
     await open(page, agent, 'services/api/routing');
     await expect(page.getByRole('list', { name: 'Routes' })).toContainText(/\/beta100%api \(v2\).*90%api10%api \(v2\)/);
     await fitsInAllWidths(page, 'routing');
-    expect(await agent.get('/v1/praetor/features')).not.toEqual(features);
+    expect(chainRequests).not.toEqual([]);
     await open(page, agent, 'services/web/instances/server/web/upstreams');
     await expect(page.getByText('127.0.0.1:9191')).toBeVisible();
     await open(page, agent, 'intentions/check?source=web&destination=api');

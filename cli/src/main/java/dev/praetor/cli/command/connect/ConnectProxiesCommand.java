@@ -1,0 +1,91 @@
+package dev.praetor.cli.command.connect;
+
+import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.CommandSetup;
+import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.Command;
+import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.format.Fields;
+import dev.praetor.cli.format.Help;
+import dev.praetor.cli.format.Table;
+import dev.praetor.cli.terminal.Terminal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** {@code connect proxies}: prints the xDS status of an agent's proxies. */
+public final class ConnectProxiesCommand implements Command {
+
+    private final FlagSet flags = new FlagSet();
+    private final Setting<String> service = flags.string("service", "", "Lists only the proxies of this service.");
+    private final ClientFlags clientFlags = new ClientFlags();
+
+    @Override
+    public int run(List<String> arguments, Terminal terminal) {
+        List<String> rest = CommandSetup.parse(arguments, flags.and(clientFlags.flags()), terminal);
+        if (rest == null) {
+            return 1;
+        }
+        if (!rest.isEmpty()) {
+            terminal.error()
+                    .println("Expected no arguments, got " + rest.size() + ". Use -service to select a service.");
+            return 1;
+        }
+        ConsulClient client = CommandSetup.connect(clientFlags, terminal);
+        if (client == null) {
+            return 1;
+        }
+        Target all = new Target("/v1/praetor/connect/proxies");
+        try {
+            print(
+                    Fields.objects(client.get(service.get().isEmpty() ? all : all.with("service", service.get()))
+                            .json()),
+                    terminal);
+            return 0;
+        } catch (ClientException e) {
+            terminal.error().println("Failed to list the proxies: " + e.getMessage());
+            return 1;
+        }
+    }
+
+    private static void print(List<Map<String, @Nullable Object>> proxies, Terminal terminal) {
+        if (proxies.isEmpty()) {
+            terminal.error().println("No proxies were found on this agent.");
+            return;
+        }
+        Table table = new Table().row("Proxy", "Service", "Node", "State", "Envoy");
+        List<String> problems = new ArrayList<>();
+        for (Map<String, @Nullable Object> proxy : proxies) {
+            String id = Fields.text(proxy, "ProxyID");
+            String node = Fields.text(proxy, "Node");
+            table.row(
+                    id,
+                    Fields.text(proxy, "Service"),
+                    node,
+                    Fields.text(proxy, "State"),
+                    Fields.text(proxy, "EnvoyVersion"));
+            Fields.strings(proxy, "Problems").forEach(problem -> problems.add(id + " on " + node + ": " + problem));
+        }
+        terminal.out().print(table.withCells(terminal::listed));
+        if (!problems.isEmpty()) {
+            terminal.out().println();
+            problems.forEach(problem -> terminal.out().println(terminal.listed(problem)));
+        }
+    }
+
+    @Override
+    public String help() {
+        return Help.of("""
+            Usage: praetor connect proxies [options]
+
+              Lists the Envoy proxies that use this agent. Shows whether each has its current
+              configuration, what it is waiting for, and what Envoy rejected.
+
+                  $ praetor connect proxies -service web\
+            """, clientFlags.flags(), flags);
+    }
+}

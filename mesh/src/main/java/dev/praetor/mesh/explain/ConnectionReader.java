@@ -1,0 +1,216 @@
+package dev.praetor.mesh.explain;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.catalog.Upstream;
+import dev.praetor.model.catalog.UpstreamCodec;
+import dev.praetor.model.chain.CompiledDiscoveryChain;
+import dev.praetor.model.chain.DiscoveryChainRequest;
+import dev.praetor.model.chain.DiscoveryTarget;
+import dev.praetor.model.connect.ConnectionExplanation;
+import dev.praetor.model.connect.IndexedCARoots;
+import dev.praetor.model.connect.ProxyStatus;
+import dev.praetor.model.intention.IndexedIntentionMatches;
+import dev.praetor.model.intention.Intention;
+import dev.praetor.model.intention.IntentionMatchEntry;
+import dev.praetor.model.intention.IntentionQueryCheck;
+import dev.praetor.model.intention.IntentionQueryCheckResponse;
+import dev.praetor.model.intention.IntentionQueryMatch;
+import dev.praetor.model.intention.IntentionQueryRequest;
+import dev.praetor.model.request.DCSpecificRequestBuilder;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.ConnectCaMethods;
+import dev.praetor.protocol.DiscoveryChainMethods;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.IntentionMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** Reads the facts about a connection from the servers with the caller's token. Serves one request. */
+public final class ConnectionReader {
+
+    /** Bounds the number of reads for one explanation. */
+    private static final int MAX_TARGETS = 32;
+
+    private final Router router;
+    private final Caller caller;
+    private final String datacenter;
+    private final QueryOptions options;
+
+    /** @param options the token and consistency mode of all reads */
+    public ConnectionReader(Router router, Caller caller, String datacenter, QueryOptions options) {
+        this.router = router;
+        this.caller = caller;
+        this.datacenter = datacenter;
+        this.options = options;
+    }
+
+    /**
+     * Explains a connection. Fails unless the token can read both services.
+     *
+     * @param proxies the status of the datacenter's proxies, as far as it is known; need not be filtered by ACLs
+     */
+    public Reply<ConnectionExplanation> explain(
+            String source, String destination, List<ProxyStatus> proxies, Instant now) {
+        // An intention check needs service:read on its destination, whereas the catalog would return an empty list.
+        return isAllowed(source, source)
+                .then(_ -> isAllowed(source, destination))
+                .then(_ -> instances(source, datacenter, "", true))
+                .map(found -> new Source(
+                        source,
+                        Objects.requireNonNullElse(found.nodes(), List.of()),
+                        found.meta().resultsFilteredByAcls()))
+                .then(from -> chain(from, destination).then(chain -> facts(from, destination, chain, proxies)))
+                .map(facts -> Explainer.explain(facts, now));
+    }
+
+    private Reply<Facts> facts(
+            Source source, String destination, Lookup<CompiledDiscoveryChain> chain, List<ProxyStatus> proxies) {
+        String peer =
+                source.upstream(destination).map(Upstream::destinationPeer).orElse("");
+        List<Branch> branches = chain.value() != null
+                ? Branch.of(chain.value())
+                : chain.error().isEmpty() ? List.of(Branch.direct(destination, datacenter, peer)) : List.of();
+        Map<String, DiscoveryTarget> targets = new LinkedHashMap<>();
+        branches.stream()
+                .flatMap(branch -> branch.targets().stream())
+                .filter(target -> target.peer().isEmpty())
+                .distinct()
+                .limit(MAX_TARGETS)
+                .forEach(target -> targets.put(target.id(), target));
+        List<String> services = targets.values().stream()
+                .map(DiscoveryTarget::service)
+                .distinct()
+                .toList();
+        return each(targets.keySet(), id -> instances(Objects.requireNonNull(targets.get(id))))
+                .then(instances -> each(services, service -> authorization(source.name(), service))
+                        .then(authorizations -> roots(source)
+                                .map(roots -> new Facts(
+                                        source,
+                                        destination,
+                                        datacenter,
+                                        chain,
+                                        branches,
+                                        instances,
+                                        roots,
+                                        authorizations,
+                                        proxies))));
+    }
+
+    /** Reading a chain or the roots initializes the CA, so both are skipped for a source that does not use them. */
+    private Reply<Lookup<CompiledDiscoveryChain>> chain(Source source, String destination) {
+        Upstream upstream = source.upstream(destination).orElse(UpstreamCodec.ZERO);
+        if (source.sidecarsFor(destination).isEmpty()
+                || !upstream.destinationPeer().isEmpty()) {
+            return Reply.of(Lookup.missing(""));
+        }
+        String protocol =
+                Limits.config(source, destination, "protocol").protocol().toLowerCase(Locale.ROOT);
+        DiscoveryChainRequest request = new DiscoveryChainRequest(
+                destination,
+                upstream.datacenter(),
+                "",
+                "",
+                upstream.meshGateway(),
+                protocol,
+                Duration.ZERO,
+                datacenter,
+                options);
+        return attempt(call(DiscoveryChainMethods.GET, request)
+                .map(response -> Objects.requireNonNull(response.chain(), "the servers returned no chain")));
+    }
+
+    private Reply<Lookup<IndexedCARoots>> roots(Source source) {
+        if (source.instances().isEmpty()) {
+            return Reply.of(Lookup.missing(""));
+        }
+        return attempt(call(
+                ConnectCaMethods.ROOTS,
+                new DCSpecificRequestBuilder()
+                        .datacenter(datacenter)
+                        .options(options)
+                        .build()));
+    }
+
+    private Reply<IndexedCheckServiceNodes> instances(DiscoveryTarget target) {
+        return instances(target.service(), target.datacenter(), target.subset().filter(), false);
+    }
+
+    private Reply<IndexedCheckServiceNodes> instances(String service, String location, String filter, boolean merged) {
+        return call(
+                HealthMethods.SERVICE_NODES,
+                new ServiceSpecificRequestBuilder()
+                        .datacenter(location)
+                        .serviceName(service)
+                        .connect(true)
+                        .mergeCentralConfig(merged)
+                        .options(
+                                QueryOptionsBuilder.from(options).filter(filter).build())
+                        .build());
+    }
+
+    private Reply<Facts.Authorization> authorization(String source, String service) {
+        IntentionQueryMatch match = new IntentionQueryMatch(
+                IntentionQueryMatch.DESTINATION,
+                List.of(new IntentionMatchEntry("", Intention.DEFAULT_NAMESPACE, service)),
+                false);
+        IntentionQueryRequest request = new IntentionQueryRequest(datacenter, "", match, null, null, options);
+        return isAllowed(source, service)
+                .then(allowed -> attempt(call(IntentionMethods.MATCH, request).map(ConnectionReader::onlyMatch))
+                        .map(intentions -> new Facts.Authorization(allowed, intentions)));
+    }
+
+    private static List<Intention> onlyMatch(IndexedIntentionMatches response) {
+        List<Intention> first = response.matches() == null || response.matches().isEmpty()
+                ? null
+                : response.matches().getFirst();
+        return first == null ? List.of() : first;
+    }
+
+    private Reply<Boolean> isAllowed(String source, String destination) {
+        IntentionQueryCheck check = new IntentionQueryCheck(
+                Intention.DEFAULT_NAMESPACE,
+                source,
+                Intention.DEFAULT_NAMESPACE,
+                destination,
+                "",
+                "",
+                Intention.CONSUL);
+        return call(IntentionMethods.CHECK, new IntentionQueryRequest(datacenter, "", null, check, null, options))
+                .map(IntentionQueryCheckResponse::allowed);
+    }
+
+    private <Q, R> Reply<R> call(Method<Q, R> method, Q request) {
+        return router.call(method, request, caller).map(response -> response.value());
+    }
+
+    /** Reads one key after the other. */
+    private static <T> Reply<Map<String, Lookup<T>>> each(Collection<String> keys, Function<String, Reply<T>> read) {
+        Reply<Map<String, Lookup<T>>> all = Reply.of(new LinkedHashMap<>());
+        for (String key : keys) {
+            all = all.then(results -> attempt(read.apply(key)).map(result -> {
+                results.put(key, result);
+                return results;
+            }));
+        }
+        return all;
+    }
+
+    private static <T> Reply<Lookup<T>> attempt(Reply<T> read) {
+        return read.<Lookup<T>>map(Lookup::of)
+                .otherwise(cause ->
+                        Reply.of(Lookup.missing(Objects.requireNonNullElse(cause.getMessage(), cause.toString()))));
+    }
+}

@@ -1,0 +1,124 @@
+package dev.praetor.mesh.explain;
+
+import static dev.praetor.model.connect.ConnectionStep.BROKEN;
+import static dev.praetor.model.connect.ConnectionStep.OK;
+import static dev.praetor.model.connect.ConnectionStep.UNKNOWN;
+import static dev.praetor.model.connect.ConnectionStep.WARNING;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.envoy.common.Addresses;
+import dev.praetor.envoy.input.Instance;
+import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.chain.DiscoveryTarget;
+import dev.praetor.model.connect.ConnectionStep;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Checks that a branch has an instance that proxies would send traffic to. Pure. */
+final class InstanceSteps {
+
+    static final String READ_ALL = "Use a token with service:read and node:read on all instances.";
+
+    private static final String NAME = "Instances";
+
+    private InstanceSteps() {}
+
+    static ConnectionStep of(Facts facts, Branch branch) {
+        ConnectionStep primary = of(facts, branch.primary());
+        if (!primary.status().equals(BROKEN)) {
+            return primary;
+        }
+        for (DiscoveryTarget target : branch.failover()) {
+            ConnectionStep failover = of(facts, target);
+            if (!failover.status().equals(BROKEN)) {
+                String detail = primary.detail() + " Traffic fails over. " + failover.detail();
+                return new ConnectionStep(
+                        NAME, failover.status().equals(UNKNOWN) ? UNKNOWN : WARNING, detail, primary.fix());
+            }
+        }
+        return primary;
+    }
+
+    private static ConnectionStep of(Facts facts, DiscoveryTarget target) {
+        String name = Phrases.target(target, facts.datacenter());
+        if (!target.peer().isEmpty()) {
+            return new ConnectionStep(
+                    NAME,
+                    BROKEN,
+                    name + " needs cluster peering, which is not supported.",
+                    "Use a service in a federated datacenter.");
+        }
+        Lookup<IndexedCheckServiceNodes> lookup = facts.instancesOf(target);
+        IndexedCheckServiceNodes found = lookup.value();
+        if (found == null) {
+            return new ConnectionStep(
+                    NAME, UNKNOWN, "Cannot read the instances of " + name + ": " + lookup.error(), "");
+        }
+        List<CheckServiceNode> nodes = Objects.requireNonNullElse(found.nodes(), List.of());
+        List<String> hostNames = new ArrayList<>();
+        List<String> unhealthy = new ArrayList<>();
+        for (CheckServiceNode node : nodes) {
+            for (Instance instance : Instance.of(List.of(node), target.service(), target.datacenter())) {
+                String address = instance.addressFrom(facts.datacenter()).address();
+                if (!Addresses.isIp(address)) {
+                    hostNames.add(Phrases.instance(node) + " (" + address + ")");
+                } else if (!instance.healthy(target.subset().onlyPassing())) {
+                    unhealthy.add(Phrases.instance(node) + " (" + cause(node) + ")");
+                }
+            }
+        }
+        int usable = nodes.size() - hostNames.size() - unhealthy.size();
+        if (usable == 0 && found.meta().resultsFilteredByAcls()) {
+            return new ConnectionStep(NAME, UNKNOWN, "ACLs hide instances of " + name + ".", READ_ALL);
+        }
+        if (nodes.isEmpty()) {
+            return none(name, target);
+        }
+        String detail = name + ": " + usable + " of " + nodes.size() + " can receive traffic.";
+        List<String> fixes = new ArrayList<>();
+        if (!hostNames.isEmpty()) {
+            detail += " Left out for a host name address: " + Phrases.list(hostNames) + ".";
+            fixes.add("Register each sidecar with an IP address.");
+        }
+        if (!unhealthy.isEmpty()) {
+            detail += " Unhealthy: " + Phrases.list(unhealthy) + ".";
+            fixes.add("Make sure that the service and its sidecar are running and pass their checks.");
+        }
+        String mode = target.meshGateway().mode();
+        if (usable > 0
+                && !target.datacenter().equals(facts.datacenter())
+                && (mode.equals("local") || mode.equals("remote"))) {
+            return new ConnectionStep(
+                    NAME, UNKNOWN, detail + " The mesh gateways on the way were not checked.", String.join(" ", fixes));
+        }
+        return new ConnectionStep(
+                NAME, usable == 0 ? BROKEN : fixes.isEmpty() ? OK : WARNING, detail, String.join(" ", fixes));
+    }
+
+    private static ConnectionStep none(String name, DiscoveryTarget target) {
+        String filter = target.subset().filter();
+        return filter.isEmpty()
+                ? new ConnectionStep(
+                        NAME, BROKEN, name + " has no instance in the mesh.", Phrases.registerSidecar(target.service()))
+                : new ConnectionStep(
+                        NAME,
+                        BROKEN,
+                        "No sidecar matches the filter of " + name + ": " + filter,
+                        "Register a matching instance or change the subset. Filters see the sidecar's tags and"
+                                + " metadata.");
+    }
+
+    private static String cause(CheckServiceNode node) {
+        return Stream.ofNullable(node.checks())
+                .flatMap(List::stream)
+                .filter(check -> !check.status().equals("passing"))
+                .min(Comparator.comparing((HealthCheck check) -> !check.status().equals("critical")))
+                .map(check -> "check " + GoQuote.quote(check.name()) + " is " + check.status())
+                .orElse("weight 0");
+    }
+}

@@ -1,0 +1,60 @@
+package dev.praetor.mesh.explain;
+
+import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.catalog.Upstream;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The calling service.
+ *
+ * @param instances its sidecars, with their central configuration, and its native instances
+ * @param filtered whether ACLs hid some instances
+ */
+record Source(String name, List<CheckServiceNode> instances, boolean filtered) {
+
+    static final String SIDECAR = "connect-proxy";
+
+    List<NodeService> sidecars() {
+        return services().filter(service -> service.kind().equals(SIDECAR)).toList();
+    }
+
+    boolean isNative() {
+        return services().anyMatch(service -> service.connect().connectNative());
+    }
+
+    /** Returns the sidecars that have a listener for a destination or capture its traffic. */
+    List<NodeService> sidecarsFor(String destination) {
+        return sidecars().stream()
+                .filter(sidecar -> sidecar.proxy().mode().equals("transparent")
+                        || upstreams(sidecar, destination).anyMatch(Source::hasListener))
+                .toList();
+    }
+
+    /** Returns the first upstream for a destination, preferring a local one with a listener. */
+    Optional<Upstream> upstream(String destination) {
+        return sidecarsFor(destination).stream()
+                .flatMap(sidecar -> Stream.concat(upstreams(sidecar, destination), upstreams(sidecar, "*")))
+                .min(Comparator.comparing((Upstream upstream) -> !hasListener(upstream))
+                        .thenComparing(Upstream::destinationPeer)
+                        .thenComparing(Upstream::datacenter));
+    }
+
+    static boolean hasListener(Upstream upstream) {
+        return upstream.localBindPort() != 0 || !upstream.localBindSocketPath().isEmpty();
+    }
+
+    private Stream<NodeService> services() {
+        return instances.stream().flatMap(instance -> Stream.ofNullable(instance.service()));
+    }
+
+    private static Stream<Upstream> upstreams(NodeService sidecar, String destination) {
+        return Stream.ofNullable(sidecar.proxy().upstreams())
+                .flatMap(List::stream)
+                .filter(upstream -> upstream.destinationName().equals(destination)
+                        && !upstream.destinationType().equals("prepared_query"));
+    }
+}
