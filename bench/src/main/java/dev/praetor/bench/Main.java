@@ -86,6 +86,9 @@ public final class Main {
         if (subject.remote()) {
             return new Target.Remote(subject.address());
         }
+        if (scenario.usesMesh()) {
+            return AgentProcess.startWithMesh(subject.place(), options.durable());
+        }
         return options.servers() == 0
                 ? AgentProcess.start(subject.place(), options.durable(), scenario.access(), scenario.guarded())
                 : Servers.start(subject.place(), options.servers());

@@ -41,6 +41,7 @@ record Options(
                          executables only: start, commands, client-memory, streams-2000, dc-kv-get,
                            dc-kv-get-consistent, dc-health-service-10, dc-health-service-10-consistent, dc-copying,
                            acl-kv-get, acl-health-service-10, acl-watchers-1, acl-watchers-50, acl-tokens,
+                           mesh-60, mesh-300, mesh-3000 (runs only if named),
                            https-new, https-new-certificates, https-kept (the subject generates the certificates)
                          expensive requests: costly for all of them, or costly/key-path, costly/filter,
                            costly/unfinished-bodies, costly/registration, costly/unseen-names, costly/regexp-groups,
@@ -72,7 +73,8 @@ record Options(
 
     /** Returns whether a scenario is selected, either by name or by group (the part of its name before the slash). */
     boolean wants(String scenario) {
-        return scenarios.isEmpty()
+        // Consul needs about 6 GB for mesh-3000, so it runs only by name.
+        return (scenarios.isEmpty() && !scenario.equals("mesh-3000"))
                 || scenarios.contains(scenario)
                 || scenarios.contains(scenario.replaceFirst("/.*", ""));
     }

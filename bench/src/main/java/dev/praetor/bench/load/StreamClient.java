@@ -132,7 +132,7 @@ public final class StreamClient implements Closeable {
 
     /** Encodes the request for a service's instances (wire-grpc.md section 5), including the message header. */
     private static byte[] request(String service) throws IOException {
-        byte[] subject = field(10, field(1, service.getBytes(StandardCharsets.US_ASCII)));
+        byte[] subject = Protobuf.field(10, Protobuf.field(1, service));
         byte[] topicAndDatacenter = {1 << 3, 1, 5 << 3 | 2, 3, 'd', 'c', '1'};
         ByteArrayOutputStream message = new ByteArrayOutputStream();
         message.write(0);
@@ -140,19 +140,6 @@ public final class StreamClient implements Closeable {
         message.write(topicAndDatacenter);
         message.write(subject);
         return message.toByteArray();
-    }
-
-    /** Encodes a length-delimited protobuf field whose number is below 16. */
-    private static byte[] field(int number, byte[] value) {
-        ByteArrayOutputStream field = new ByteArrayOutputStream();
-        field.write(number << 3 | 2);
-        int length = value.length;
-        for (; length > 0x7F; length >>>= 7) {
-            field.write(length & 0x7F | 0x80);
-        }
-        field.write(length);
-        field.writeBytes(value);
-        return field.toByteArray();
     }
 
     private void read() {

@@ -25,6 +25,11 @@ public interface Scenario {
         return false;
     }
 
+    /** Returns whether the agent needs the service mesh and a gRPC port. */
+    default boolean usesMesh() {
+        return false;
+    }
+
     /**
      * Runs the benchmark.
      *

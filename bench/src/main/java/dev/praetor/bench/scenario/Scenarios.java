@@ -57,6 +57,9 @@ public final class Scenarios {
                 new Watchers("flap-100-instances", 500, load.warmUpRounds(), 10, 0.05, Double.NaN, new FlapSubject()),
                 // A change is cheap, so JIT warm-up takes many rounds.
                 new Streams("streams-2000", 2000, 10 * load.warmUpRounds(), 500, 0.1),
+                new Sidecars("mesh-60", 6, load),
+new Sidecars("mesh-300", 30, load),
+new Sidecars("mesh-3000", 300, load),
                 aclWatchers("acl-watchers-1", 1, load),
                 aclWatchers("acl-watchers-50", 50, load),
                 new WithAcls(new AclTokens("acl-tokens", 100_000)),

@@ -33,6 +33,12 @@ public final class AgentProcess implements Target {
          "tokens": {"initial_management": "%1$s", "default": "%1$s", "replication": "%1$s"}}\
         """.formatted("b5a1f0de-0000-4000-8000-000000000000");
 
+    /** Without a limit on signing, and without keepalive pings, which a busy load generator responds to too late. */
+    private static final String MESH_CONFIG = """
+        "connect": {"enabled": true, "ca_config": {"csr_max_per_second": 0}},
+        "performance": {"raft_multiplier": 1, "grpc_keepalive_interval": "1h", "grpc_keepalive_timeout": "1h"}\
+        """;
+
     private final Settings settings;
     private final Process process;
     private final Path directory;
@@ -40,12 +46,13 @@ public final class AgentProcess implements Target {
     private final InetSocketAddress dnsAddress;
     private final InetSocketAddress serverAddress;
     private final int wanPort;
+    private final int grpcPort;
     private final StartTimes times;
     private final @Nullable Https https;
     private @Nullable AgentProcess other;
 
     /** The settings that an agent shares with its secondary datacenter. See {@link #start}. */
-    private record Settings(String executable, boolean durable, boolean guarded) {}
+    private record Settings(String executable, boolean durable, boolean guarded, boolean mesh) {}
 
     /** The nanoseconds from process start until the HTTP port accepts connections, and until there is a leader. */
     public record StartTimes(long portNanos, long leaderNanos) {}
@@ -58,6 +65,7 @@ public final class AgentProcess implements Target {
             InetSocketAddress dnsAddress,
             InetSocketAddress serverAddress,
             int wanPort,
+            int grpcPort,
             StartTimes times,
             @Nullable Https https) {
         this.settings = settings;
@@ -67,6 +75,7 @@ public final class AgentProcess implements Target {
         this.dnsAddress = dnsAddress;
         this.serverAddress = serverAddress;
         this.wanPort = wanPort;
+        this.grpcPort = grpcPort;
         this.times = times;
         this.https = https;
     }
@@ -86,7 +95,12 @@ public final class AgentProcess implements Target {
      */
     public static AgentProcess start(String executable, boolean durable, Https.Access access, boolean guarded)
             throws IOException, InterruptedException {
-        return start(new Settings(executable, durable, guarded), access, 0);
+        return start(new Settings(executable, durable, guarded, false), access, 0);
+    }
+
+    /** Starts an agent with the service mesh and a gRPC port, without HTTPS or ACLs. */
+    public static AgentProcess startWithMesh(String executable, boolean durable) throws IOException, InterruptedException {
+        return start(new Settings(executable, durable, false, true), Https.Access.NONE, 0);
     }
 
     /**
@@ -96,7 +110,7 @@ public final class AgentProcess implements Target {
             throws IOException, InterruptedException {
         String executable = settings.executable();
         Path directory = Files.createTempDirectory("praetor-bench");
-        List<Integer> ports = freePorts(6);
+        List<Integer> ports = freePorts(7);
         InetAddress local = InetAddress.getLoopbackAddress();
         Https https = access == Https.Access.NONE
                 ? null
@@ -110,17 +124,19 @@ public final class AgentProcess implements Target {
         Path configuration = directory.resolve("agent.json");
         Files.writeString(configuration, """
             {"node_name": "bench", "bind_addr": "127.0.0.1", "client_addr": "127.0.0.1", "log_level": "warn",
-             "disable_update_check": true, "performance": {"raft_multiplier": 1},
+             "disable_update_check": true, %s,
              "ports": {"http": %d, "server": %d, "serf_lan": %d, "serf_wan": %d,
-                       "dns": %d, "https": %d, "grpc": -1, "grpc_tls": -1},
+                       "dns": %d, "https": %d, "grpc": %d, "grpc_tls": -1},
              "acl": %s, %s, %s}
             """.formatted(
+ settings.mesh() ? MESH_CONFIG : "\"performance\": {\"raft_multiplier\": 1}",
                         ports.get(0),
                         ports.get(1),
                         ports.get(2),
                         ports.get(3),
                         ports.get(4),
                         https == null ? -1 : ports.get(5),
+ settings.mesh() ? ports.get(6) : -1,
                         settings.guarded() ? ACL_CONFIG : "{}",
                         secured,
                         datacenter));
@@ -144,6 +160,7 @@ public final class AgentProcess implements Target {
                     dnsAddress,
                     new InetSocketAddress(local, ports.get(1)),
                     ports.get(3),
+ports.get(6),
                     times,
                     https);
         } catch (IOException failure) {
@@ -216,6 +233,11 @@ public final class AgentProcess implements Target {
     @Override
     public Optional<InetSocketAddress> serverAddress() {
         return Optional.of(serverAddress);
+    }
+
+    @Override
+    public Optional<InetSocketAddress> grpcAddress() {
+        return settings.mesh() ? Optional.of(new InetSocketAddress(address.getAddress(), grpcPort)) : Optional.empty();
     }
 
     @Override

@@ -26,6 +26,11 @@ public interface Target extends Closeable {
         return Optional.empty();
     }
 
+    /** Returns the plaintext gRPC address, if the benchmark started the agent with one. */
+    default Optional<InetSocketAddress> grpcAddress() {
+        return Optional.empty();
+    }
+
     /** Returns the HTTPS port, if the benchmark started the agent with one. */
     default Optional<Https> https() {
         return Optional.empty();
