@@ -68,16 +68,19 @@ interface Ends {
 }
 
 function Verdict({ source, destination }: Ends): JSX.Element {
-    const path = withQuery('/v1/connect/intentions/check', { dc: useDatacenter(), source, destination });
-    const { value, error } = usePolled<{ readonly Allowed: boolean }>(path, POLL_SECONDS);
-    const intention = deciding(useIntentions().value ?? [], source, destination);
+    const { value, error } = useIntentions();
+    const intention = deciding(value ?? [], source, destination);
     if (value === undefined) {
         return error ? <Problem error={error} /> : <Loading />;
     }
     return (
         <section class="card mesh-card row" aria-label="Intention">
             <h2>Intention</h2>
-            <Decision action={value.Allowed ? 'allow' : intention?.Permissions ? undefined : 'deny'} />
+            {intention ? (
+                <Decision action={intention.Action} />
+            ) : (
+                <span class="soft">No visible intention matches.</span>
+            )}
             {intention && (
                 <Link class="button push" to={intentionPath(intention)}>
                     Open intention

@@ -75,10 +75,9 @@ export function IntentionList({ service }: { service?: string }): JSX.Element {
                     <FilteredByAcls what="intentions" rule={'service_prefix "" {\n  policy = "read"\n}'} />
                 ) : (
                     <Empty title="No intentions">
-                        An intention allows or denies connections between two services. Without one,{' '}
-                        {settings.aclsEnabled
-                            ? 'the default ACL policy applies. Your token may also lack permission to read intentions.'
-                            : 'all connections are allowed.'}
+                        An intention allows or denies connections between two services. Without one, the default policy
+                        applies.
+                        {settings.aclsEnabled && ' Your token may also lack permission to read intentions.'}
                     </Empty>
                 ))}
             {all.length > 0 && isFiltered && <PartialResults what="intentions" />}

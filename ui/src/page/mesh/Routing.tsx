@@ -7,10 +7,9 @@ import { Empty, Loading, Problem } from '../../part/Problem';
 import { Visible } from '../../part/Visible';
 import { pathOf } from '../../route/address';
 import { Link, useDatacenter } from '../../route/router';
-import { quote } from '../../text/serverFilter';
 import { describeMatch } from './intentions';
 
-const POLL_SECONDS = 5;
+const POLL_SECONDS = 15;
 
 /**
  * A service's discovery chain. Requesting a chain initializes the CA, after which the cluster cannot be downgraded, so
@@ -19,15 +18,19 @@ const POLL_SECONDS = 5;
 export function Routing({ service }: { service: string }): JSX.Element {
     const dc = useDatacenter();
     const name = encodeURIComponent(service);
-    const entries = (kind: string) =>
-        withQuery(`/v1/config/service-${kind}`, { dc, filter: `Name == ${quote(service)}` });
+    const entries = (kind: string) => withQuery(`/v1/config/service-${kind}`, { dc });
     const uses = [
-        usePolled<readonly unknown[]>(withQuery(`/v1/catalog/connect/${name}`, { dc }), POLL_SECONDS),
-        usePolled<readonly unknown[]>(entries('router'), POLL_SECONDS),
-        usePolled<readonly unknown[]>(entries('splitter'), POLL_SECONDS),
-        usePolled<readonly unknown[]>(entries('resolver'), POLL_SECONDS),
+        usePolled<readonly { readonly Name?: string }[]>(
+            withQuery(`/v1/catalog/connect/${name}`, { dc }),
+            POLL_SECONDS,
+        ),
+        usePolled<readonly { readonly Name?: string }[]>(entries('router'), POLL_SECONDS),
+        usePolled<readonly { readonly Name?: string }[]>(entries('splitter'), POLL_SECONDS),
+        usePolled<readonly { readonly Name?: string }[]>(entries('resolver'), POLL_SECONDS),
     ];
-    const isInMesh = uses.some((each) => each.value?.length);
+    // Config entry lists of these kinds cannot be filtered by the servers.
+    const isInMesh =
+        Boolean(uses[0]?.value?.length) || uses.some((each) => each.value?.some(({ Name }) => Name === service));
     const live = useLive<{ readonly Chain: Chain }>(
         isInMesh ? withQuery(`/v1/discovery-chain/${name}`, { dc }) : undefined,
     );

@@ -30,6 +30,7 @@ import dev.praetor.agent.http.handler.coordinate.CoordinateEndpoints;
 import dev.praetor.agent.http.handler.event.EventEndpoints;
 import dev.praetor.agent.http.handler.leaf.AgentConnectEndpoints;
 import dev.praetor.agent.http.handler.leaf.IntentionDefault;
+import dev.praetor.agent.http.handler.praetor.ExplainConnection;
 import dev.praetor.agent.http.handler.snapshot.SnapshotEndpoint;
 import dev.praetor.agent.http.handler.ui.UiEndpoints;
 import dev.praetor.agent.http.page.WebUi;
@@ -209,6 +210,9 @@ public final class Agent implements AutoCloseable {
         AgentMesh mesh = new AgentMesh(
                 config, localState, measured, access.permissions(core), meshCertificates, controls.time(), metrics);
         mesh.register(routes, guard);
+        new ExplainConnection(
+                        api, mesh::statuses, clock, IntentionDefault.of(config).allow())
+                .register(routes, guard);
         SnapshotEndpoint.register(routes, api, new DeferredCore(core));
         Supplier<UiConfig> ui = () -> config.ui().reloadedTo(current.ui());
         UiEndpoints.register(routes, api, ui, blocking, guard);

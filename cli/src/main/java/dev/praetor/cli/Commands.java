@@ -26,6 +26,8 @@ import dev.praetor.cli.command.config.ConfigReadCommand;
 import dev.praetor.cli.command.config.ConfigWriteCommand;
 import dev.praetor.cli.command.connect.CaGetConfigCommand;
 import dev.praetor.cli.command.connect.CaSetConfigCommand;
+import dev.praetor.cli.command.connect.ConnectExplainCommand;
+import dev.praetor.cli.command.connect.ConnectProxiesCommand;
 import dev.praetor.cli.command.connect.envoy.EnvoyCommand;
 import dev.praetor.cli.command.connect.envoy.PipeBootstrapCommand;
 import dev.praetor.cli.command.connect.envoy.RedirectTrafficCommand;
@@ -123,6 +125,8 @@ final class Commands {
         {"connect ca set-config", "Replaces the CA configuration, which may rotate the root"},
         {"connect envoy", "Runs Envoy as a sidecar proxy, or prints its bootstrap"},
         {"connect envoy pipe-bootstrap", "Copies a bootstrap from standard input to a named pipe"},
+        {"connect explain", "Finds out why a service cannot call another"},
+        {"connect proxies", "Shows whether each Envoy proxy has its configuration"},
         {"connect redirect-traffic", "Installs the iptables rules of a transparent proxy"},
         {"debug", "Captures an agent's logs, metrics and profiles for debugging"},
         {"event", "Fires a user event"},
@@ -245,6 +249,8 @@ final class Commands {
             case "connect ca set-config" -> new CaSetConfigCommand();
             case "connect envoy" -> new EnvoyCommand();
             case "connect envoy pipe-bootstrap" -> new PipeBootstrapCommand();
+            case "connect explain" -> new ConnectExplainCommand();
+            case "connect proxies" -> new ConnectProxiesCommand();
             case "connect redirect-traffic" -> new RedirectTrafficCommand();
             case "debug" -> new DebugCommand();
             case "event" -> new EventCommand();

@@ -17,9 +17,11 @@ import dev.praetor.model.intention.IntentionQueryCheck;
 import dev.praetor.model.intention.IntentionQueryCheckResponse;
 import dev.praetor.model.intention.IntentionQueryMatch;
 import dev.praetor.model.intention.IntentionQueryRequest;
-import dev.praetor.model.request.DCSpecificRequestBuilder;
+import dev.praetor.model.intention.Intentions;
+import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.ConnectCaMethods;
@@ -48,13 +50,19 @@ public final class ConnectionReader {
     private final Caller caller;
     private final String datacenter;
     private final QueryOptions options;
+    private final boolean defaultAllow;
 
-    /** @param options the token and consistency mode of all reads */
-    public ConnectionReader(Router router, Caller caller, String datacenter, QueryOptions options) {
+    /**
+     * @param options the token and consistency mode of all reads
+     * @param defaultAllow whether proxies allow a connection that matches no intention
+     */
+    public ConnectionReader(
+            Router router, Caller caller, String datacenter, QueryOptions options, boolean defaultAllow) {
         this.router = router;
         this.caller = caller;
         this.datacenter = datacenter;
         this.options = options;
+        this.defaultAllow = defaultAllow;
     }
 
     /**
@@ -64,9 +72,8 @@ public final class ConnectionReader {
      */
     public Reply<ConnectionExplanation> explain(
             String source, String destination, List<ProxyStatus> proxies, Instant now) {
-        // An intention check needs service:read on its destination, whereas the catalog would return an empty list.
-        return isAllowed(source, source)
-                .then(_ -> isAllowed(source, destination))
+        return requireRead(source)
+                .then(_ -> requireRead(destination))
                 .then(_ -> instances(source, datacenter, "", true))
                 .map(found -> new Source(
                         source,
@@ -137,11 +144,7 @@ public final class ConnectionReader {
             return Reply.of(Lookup.missing(""));
         }
         return attempt(call(
-                ConnectCaMethods.ROOTS,
-                new DCSpecificRequestBuilder()
-                        .datacenter(datacenter)
-                        .options(options)
-                        .build()));
+                ConnectCaMethods.ROOTS, new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", options)));
     }
 
     private Reply<IndexedCheckServiceNodes> instances(DiscoveryTarget target) {
@@ -167,9 +170,10 @@ public final class ConnectionReader {
                 List.of(new IntentionMatchEntry("", Intention.DEFAULT_NAMESPACE, service)),
                 false);
         IntentionQueryRequest request = new IntentionQueryRequest(datacenter, "", match, null, null, options);
-        return isAllowed(source, service)
-                .then(allowed -> attempt(call(IntentionMethods.MATCH, request).map(ConnectionReader::onlyMatch))
-                        .map(intentions -> new Facts.Authorization(allowed, intentions)));
+        return call(IntentionMethods.MATCH, request)
+                .map(ConnectionReader::onlyMatch)
+                .map(intentions ->
+                        new Facts.Authorization(Intentions.allow(intentions, source, defaultAllow), intentions));
     }
 
     private static List<Intention> onlyMatch(IndexedIntentionMatches response) {
@@ -179,17 +183,11 @@ public final class ConnectionReader {
         return first == null ? List.of() : first;
     }
 
-    private Reply<Boolean> isAllowed(String source, String destination) {
+    /** An intention check fails without service:read on its destination, whereas the catalog returns an empty list. */
+    private Reply<IntentionQueryCheckResponse> requireRead(String service) {
         IntentionQueryCheck check = new IntentionQueryCheck(
-                Intention.DEFAULT_NAMESPACE,
-                source,
-                Intention.DEFAULT_NAMESPACE,
-                destination,
-                "",
-                "",
-                Intention.CONSUL);
-        return call(IntentionMethods.CHECK, new IntentionQueryRequest(datacenter, "", null, check, null, options))
-                .map(IntentionQueryCheckResponse::allowed);
+                Intention.DEFAULT_NAMESPACE, service, Intention.DEFAULT_NAMESPACE, service, "", "", Intention.CONSUL);
+        return call(IntentionMethods.CHECK, new IntentionQueryRequest(datacenter, "", null, check, null, options));
     }
 
     private <Q, R> Reply<R> call(Method<Q, R> method, Q request) {

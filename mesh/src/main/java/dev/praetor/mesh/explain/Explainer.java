@@ -140,19 +140,7 @@ final class Explainer {
         }
         String source = facts.source().name();
         String pair = source + " => " + service;
-        List<Intention> intentions = authorization.intentions().value();
-        if (intentions == null) {
-            // The check endpoint also denies a connection whose intention decides per request.
-            return authorization.allowed()
-                    ? new ConnectionStep(INTENTION, OK, pair + " is allowed.", "")
-                    : new ConnectionStep(
-                            INTENTION,
-                            UNKNOWN,
-                            pair + " is denied or decided per request. Cannot read the intentions: "
-                                    + authorization.intentions().error(),
-                            "");
-        }
-        Intention deciding = intentions.stream()
+        Intention deciding = authorization.intentions().stream()
                 .filter(each -> each.sourcePeer().isEmpty() && Intentions.names(each.sourceName(), source))
                 .findFirst()
                 .orElse(null);

@@ -34,7 +34,7 @@ record Facts(
      *
      * @param intentions the intentions that match the service, in order of precedence
      */
-    record Authorization(boolean allowed, Lookup<List<Intention>> intentions) {}
+    record Authorization(boolean allowed, List<Intention> intentions) {}
 
     Lookup<IndexedCheckServiceNodes> instancesOf(DiscoveryTarget target) {
         return instances.getOrDefault(target.id(), Lookup.missing("the discovery chain has too many targets"));

@@ -1,0 +1,71 @@
+package dev.praetor.agent.http.handler.praetor;
+
+import dev.praetor.agent.http.AclGuard;
+import dev.praetor.agent.http.Api;
+import dev.praetor.agent.http.CommonParameters;
+import dev.praetor.agent.http.HttpError;
+import dev.praetor.agent.http.Request;
+import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Routes;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.time.Clock;
+import dev.praetor.mesh.explain.ConnectionReader;
+import dev.praetor.model.connect.ConnectionExplanationCodec;
+import dev.praetor.model.connect.ProxyStatus;
+import dev.praetor.model.intention.Intentions;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.wire.JsonWriter;
+import dev.praetor.server.auth.Permissions;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
+
+/** {@code GET /v1/praetor/connect/explain?source=&destination=}: checks each link between two services. */
+public final class ExplainConnection {
+
+    private final Api api;
+    private final Function<Permissions, List<ProxyStatus>> proxies;
+    private final Clock clock;
+    private final boolean defaultAllow;
+
+    /** @param proxies lists this agent's proxies that a caller may see */
+    public ExplainConnection(
+            Api api, Function<Permissions, List<ProxyStatus>> proxies, Clock clock, boolean defaultAllow) {
+        this.api = api;
+        this.proxies = proxies;
+        this.clock = clock;
+        this.defaultAllow = defaultAllow;
+    }
+
+    public void register(Routes routes, AclGuard guard) {
+        routes.route("/v1/praetor/connect/explain", List.of("GET"), guard.by(request -> {
+            String source = service(request, "source");
+            String destination = service(request, "destination");
+            CommonParameters common = api.parameters();
+            common.rejectEnterprise(request);
+            String datacenter = common.datacenter(request);
+            QueryOptions options = QueryOptionsBuilder.from(common.consistency(request))
+                    .token(common.token(request))
+                    .build();
+            ConnectionReader reader =
+                    new ConnectionReader(api.router(), common.caller(request), datacenter, options, defaultAllow);
+            return granted -> reader.explain(
+                            source,
+                            destination,
+                            datacenter.equals(api.datacenter()) ? proxies.apply(granted) : List.of(),
+                            Instant.ofEpochMilli(clock.wallMillis()))
+                    .map(explanation ->
+                            Response.json(JsonWriter.encode(explanation, ConnectionExplanationCodec.INSTANCE)));
+        }));
+    }
+
+    private static String service(Request request, String parameter) {
+        String name = request.parameters().text(parameter);
+        if (name.isEmpty() || name.equals(Intentions.ALL)) {
+            throw new HttpError(
+                    400, "The " + parameter + " parameter must name one service, got " + GoQuote.quote(name));
+        }
+        return name;
+    }
+}
