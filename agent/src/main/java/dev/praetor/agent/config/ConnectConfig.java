@@ -1,5 +1,6 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.base.json.JsonNumber;
 import dev.praetor.server.settings.ConnectSettings;
 import dev.praetor.server.settings.Enrollment;
 import java.util.LinkedHashMap;
@@ -56,7 +57,15 @@ public final class ConnectConfig {
     static Map<String, Object> caConfig(Settings settings) {
         Map<String, Object> config = new LinkedHashMap<>();
         Settings.mapOf(settings.find("connect.ca_config"))
-                .forEach((key, value) -> config.put(CA_KEYS.getOrDefault(key, key), value));
+                .forEach((key, value) -> config.put(CA_KEYS.getOrDefault(key, key), plain(value)));
         return config;
+    }
+
+    /** JSON files keep numbers as text, but providers read them, and the log stores them, as numbers. */
+    private static Object plain(Object value) {
+        if (!(value instanceof JsonNumber(String text))) {
+            return value;
+        }
+        return text.matches("-?\\d{1,18}") ? (Object) Long.valueOf(text) : (Object) Double.valueOf(text);
     }
 }
