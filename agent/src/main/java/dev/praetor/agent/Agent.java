@@ -389,7 +389,7 @@ public final class Agent implements AutoCloseable {
         if (log != null) {
             log.electionTimeout(
                     JRaftSettings.electionTimeout(changed.consensus().raftMultiplier()));
-            log.snapshotWhen(
+            log.configureSnapshots(
                     changed.consensus().snapshotInterval(), changed.consensus().snapshotThreshold());
         }
     }

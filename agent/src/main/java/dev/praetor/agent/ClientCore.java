@@ -14,7 +14,7 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.grpc.Method;
 import dev.praetor.grpc.Methods;
-import dev.praetor.grpc.PublicMethods;
+import dev.praetor.grpc.registry.PublicMethods;
 import dev.praetor.protocol.Router;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.TransportSecurity;

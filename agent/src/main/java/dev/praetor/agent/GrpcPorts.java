@@ -113,7 +113,7 @@ final class GrpcPorts implements AutoCloseable {
         int httpConnections = config.http().maxConnectionsPerClient();
         Duration handshake = config.http().httpsHandshakeTimeout();
         return usual.withTimeouts(
-                        usual.patience(),
+                        usual.stallTimeout(),
                         config.settings().duration("performance.grpc_keepalive_interval", Duration.ofSeconds(30)),
                         config.settings().duration("performance.grpc_keepalive_timeout", Duration.ofSeconds(20)))
                 // The preface follows the TLS handshake.

@@ -9,12 +9,12 @@ import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.TlsContexts;
-import dev.praetor.grpc.PublicMethods;
 import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.proto.MessageReader;
 import dev.praetor.grpc.proto.MessageWriter;
+import dev.praetor.grpc.registry.PublicMethods;
 import dev.praetor.rpc.Loops;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -75,7 +75,7 @@ final class GrpcPortsTest {
                     .submit(() -> ClientConnection.over(channel, "n"))
                     .get();
             byte[] request = new MessageWriter()
-                    .framed(request(), (out, message) -> out.content(1, message).number(2, 2))
+                    .framed(request(), (out, message) -> out.bytes(1, message).number(2, 2))
                     .toByteArray();
             channel.config().setAutoRead(true);
             await().untilAsserted(() -> {

@@ -55,13 +55,13 @@ public final class FakeAgent implements AutoCloseable {
     }
 
     /** Sets the response for a method and path, such as {@code GET /v1/agent/self}. */
-    public FakeAgent response(String request, int status, String body) {
+    public FakeAgent respond(String request, int status, String body) {
         responses.put(request, new Response(status, body));
         return this;
     }
 
-    public FakeAgent response(String request, String body) {
-        return response(request, 200, body);
+    public FakeAgent respond(String request, String body) {
+        return respond(request, 200, body);
     }
 
     /** The listen address as {@code host:port}. */

@@ -86,7 +86,7 @@ public interface Consensus extends AutoCloseable {
      * @param interval how often to check whether a snapshot is due
      * @param threshold the number of entries since the last snapshot that triggers a new one
      */
-    default void snapshotWhen(Duration interval, long threshold) {}
+    default void configureSnapshots(Duration interval, long threshold) {}
 
     /** Sets the election timeout. Has no effect on implementations without timeouts. */
     default void electionTimeout(Duration timeout) {}
@@ -94,7 +94,7 @@ public interface Consensus extends AutoCloseable {
     /**
      * Returns the heartbeat interval, which is how long an idle leader may be silent. Zero if there are no heartbeats.
      */
-    default Duration timeSinceLeaderContact() {
+    default Duration heartbeatInterval() {
         return Duration.ZERO;
     }
 

@@ -32,7 +32,7 @@ public final class Proposal {
     }
 
     /** Returns whether the command may be appended in the given term. */
-    public boolean fits(long term) {
+    public boolean allowsTerm(long term) {
         return expectedTerm == Consensus.ANY_TERM || expectedTerm == term;
     }
 
@@ -43,7 +43,7 @@ public final class Proposal {
     /**
      * Completes the reply. An exception from the caller's callback is logged and does not affect the rest of the batch.
      */
-    public void response(Submission submission) {
+    public void complete(Submission submission) {
         try {
             reply.succeed(submission);
         } catch (RuntimeException | Error e) {

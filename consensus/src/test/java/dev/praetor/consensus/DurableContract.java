@@ -189,11 +189,11 @@ abstract class DurableContract extends ConsensusContract {
         leads(node);
         applied(node.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         assertThat(node.consensus().stats().lastSnapshotIndex()).isZero();
-        node.consensus().snapshotWhen(Duration.ofMillis(20), 1);
+        node.consensus().configureSnapshots(Duration.ofMillis(20), 1);
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> node.consensus().stats().lastSnapshotIndex()
                         == node.consensus().stats().appliedIndex());
-        node.consensus().snapshotWhen(Duration.ofMillis(20), 2);
+        node.consensus().configureSnapshots(Duration.ofMillis(20), 2);
         long index = node.consensus().stats().lastSnapshotIndex();
         applied(node.consensus().apply(set("b", "1"), Consensus.ANY_TERM));
         applied(node.consensus().apply(set("c", "1"), Consensus.ANY_TERM));

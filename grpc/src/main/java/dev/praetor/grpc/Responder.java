@@ -34,7 +34,7 @@ public interface Responder {
     void end(Status status);
 
     /** Sends a unary response and ends the call with OK. */
-    default void answer(byte[] message) {
+    default void respond(byte[] message) {
         send(message);
         end(Status.OK);
     }

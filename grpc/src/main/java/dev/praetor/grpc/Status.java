@@ -3,9 +3,9 @@ package dev.praetor.grpc;
 /**
  * The final status of a call.
  *
- * @param text the error message for the caller; empty on success
+ * @param message the error message for the caller; empty on success
  */
-public record Status(Code code, String text) {
+public record Status(Code code, String message) {
 
     public static final Status OK = new Status(Code.OK, "");
 

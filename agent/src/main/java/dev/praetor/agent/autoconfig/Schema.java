@@ -146,9 +146,9 @@ final class Schema {
         int number = field.number();
         String name = field.name();
         switch (field.type()) {
-            case TEXT -> out.text(number, message.text(name));
+            case TEXT -> out.string(number, message.text(name));
             case TEXTS -> message.list(name, String.class).forEach(text -> out.oneOf(number, text));
-            case FLAG -> out.flag(number, message.flag(name));
+            case FLAG -> out.bool(number, message.flag(name));
             case NUMBER -> out.number(number, message.number(name));
             case TIME -> out.message(number, message.time(name), (to, time) -> to.number(1, time.getEpochSecond()));
             case MESSAGE -> out.message(number, message.message(name), field.schema()::write);
@@ -192,8 +192,8 @@ final class Schema {
 
     private static Object read(MessageReader in, Field field) {
         return switch (field.type()) {
-            case TEXT, TEXTS -> in.text();
-            case FLAG -> in.flag();
+            case TEXT, TEXTS -> in.string();
+            case FLAG -> in.bool();
             case NUMBER -> Long.toUnsignedString(in.number());
             case TIME -> readTime(in.message()).toString();
             case MESSAGE, MESSAGES -> field.schema().read(in.message());

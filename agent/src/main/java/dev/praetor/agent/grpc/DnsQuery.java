@@ -43,6 +43,6 @@ public record DnsQuery(DnsServer dns) implements Method {
             responder.end(new Status(Code.UNAVAILABLE, "no response to this DNS message"));
             return;
         }
-        responder.answer(DnsProto.RESPONSE.frame(new DnsProto.QueryResponse(response)));
+        responder.respond(DnsProto.RESPONSE.frame(new DnsProto.QueryResponse(response)));
     }
 }

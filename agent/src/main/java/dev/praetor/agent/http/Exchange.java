@@ -33,8 +33,9 @@ final class Exchange implements Consumer<Outcome<Response>> {
     }
 
     void start() {
-        Reply<Response> started =
-                request.isLong() ? workers.turn().then(now -> Dispatcher.invoke(request)) : Dispatcher.invoke(request);
+        Reply<Response> started = request.isLong()
+                ? workers.switchToWorker().then(now -> Dispatcher.invoke(request))
+                : Dispatcher.invoke(request);
         reply = started;
         started.whenDone(this);
     }
@@ -49,7 +50,7 @@ final class Exchange implements Consumer<Outcome<Response>> {
     @Override
     public void accept(Outcome<Response> outcome) {
         if (Workers.isNeeded() && dispatcher.isLong(request, outcome, loop.isCurrent())) {
-            workers.finish(() -> finish(outcome));
+            workers.execute(() -> finish(outcome));
         } else {
             finish(outcome);
         }

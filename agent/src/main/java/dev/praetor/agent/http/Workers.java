@@ -33,7 +33,7 @@ final class Workers implements AutoCloseable {
     }
 
     /** Returns a reply that completes on a worker, or fails immediately if the queue is full. */
-    Reply<Boolean> turn() {
+    Reply<Boolean> switchToWorker() {
         PendingReply<Boolean> turn = new PendingReply<>();
         try {
             threads.execute(() -> turn.succeed(true));
@@ -44,7 +44,7 @@ final class Workers implements AutoCloseable {
     }
 
     /** Runs a task on a worker, or on the calling thread if the queue is full. */
-    void finish(Runnable task) {
+    void execute(Runnable task) {
         try {
             threads.execute(task);
         } catch (RejectedExecutionException full) {

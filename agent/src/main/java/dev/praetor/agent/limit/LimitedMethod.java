@@ -1,12 +1,12 @@
 package dev.praetor.agent.limit;
 
 import dev.praetor.grpc.Method;
-import dev.praetor.grpc.PublicMethods;
 import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
-import dev.praetor.grpc.ServerMethods;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
+import dev.praetor.grpc.registry.PublicMethods;
+import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.protocol.RateClass;
 import java.util.Map;
 

@@ -68,7 +68,7 @@ final class HealthReader {
         return state.isAfter(request.options().minQueryIndex());
     }
 
-    void response(KnownInstances state) {
+    void respond(KnownInstances state) {
         finish();
         reply.succeed(state.response(matching, filterBytes()));
     }

@@ -6,12 +6,12 @@ import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.RpcStatuses;
-import dev.praetor.grpc.ServerMethods;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.proto.BadMessageException;
-import dev.praetor.grpc.subscribe.FollowedInstances;
+import dev.praetor.grpc.registry.ServerMethods;
+import dev.praetor.grpc.subscribe.MaterializedInstances;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.call.MemoryBudget;
 import java.time.Duration;
@@ -107,7 +107,7 @@ final class HealthView {
     /** One stream, from its first event to its end. */
     private final class Stream implements ResponseListener {
 
-        private final FollowedInstances known = new FollowedInstances();
+        private final MaterializedInstances known = new MaterializedInstances();
         private boolean current;
         private boolean ended;
 
@@ -163,7 +163,7 @@ final class HealthView {
     private static boolean isRejection(Status status) {
         return status.code() == Code.UNAUTHENTICATED
                 || status.code() == Code.PERMISSION_DENIED
-                || status.text().contains("ACL not found");
+                || status.message().contains("ACL not found");
     }
 
     /** Reserves memory for a stream's instances. Until they are complete, the previous ones count too. */
@@ -208,7 +208,7 @@ final class HealthView {
             woken = takeReaders(reader -> reset || (snapshot && reader.isCache()) || reader.waitsFor(next));
             usedAt = woken.isEmpty() ? usedAt : System.nanoTime();
         }
-        wake(woken, reader -> reader.response(next));
+        wake(woken, reader -> reader.respond(next));
     }
 
     private List<HealthReader> takeReaders(Predicate<HealthReader> expected) {
@@ -277,7 +277,7 @@ final class HealthView {
         onEnd.accept(this, status);
         wake(left, reader -> {
             if (isRejection(status)) {
-                reader.fail(new RpcException(status.text()));
+                reader.fail(new RpcException(status.message()));
             } else if (outdated && reader.isCache()) {
                 reader.refresh();
             } else {
@@ -303,7 +303,7 @@ final class HealthView {
             if (offline && reader.isCache()) {
                 next = reader::refresh;
             } else if (now != null && reader.waitsFor(now)) {
-                next = () -> reader.response(now);
+                next = () -> reader.respond(now);
             } else {
                 readers.add(reader);
                 Duration limit = reader.isCache() && now != null ? cacheWait(wait) : wait;
@@ -337,7 +337,7 @@ final class HealthView {
         if (now == null) {
             reader.refresh();
         } else {
-            reader.response(now);
+            reader.respond(now);
         }
     }
 

@@ -5,7 +5,7 @@ import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.grpc.subscribe.FollowedInstances;
+import dev.praetor.grpc.subscribe.MaterializedInstances;
 import dev.praetor.grpc.subscribe.Subscribe;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.request.QueryOptions;
@@ -78,7 +78,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
     private record Subject(String service, boolean connect, String token) {
 
         byte[] request(String datacenter) {
-            return FollowedInstances.request(service, connect, token, datacenter);
+            return MaterializedInstances.request(service, connect, token, datacenter);
         }
 
         /** Returns the estimated size in bytes of an empty view. Its request holds the names too. */
@@ -179,8 +179,8 @@ public final class StreamedHealth implements Router, AutoCloseable {
                 && (requested.datacenter().isEmpty() || requested.datacenter().equals(datacenter))
                 && !closed
                 && withoutUntil - System.nanoTime() <= 0
-                && requested.serviceName().length() <= Subscribe.LONGEST_NAME
-                && options.token().length() <= Subscribe.LONGEST_NAME;
+                && requested.serviceName().length() <= Subscribe.MAX_NAME_LENGTH
+                && options.token().length() <= Subscribe.MAX_NAME_LENGTH;
     }
 
     /** Returns whether Consul would stream this query if it were blocking or cached. */
@@ -264,7 +264,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
         remove(subject, view);
         if (status.code() == Code.UNIMPLEMENTED) {
             LOG.atInfo()
-                    .addKeyValue("reason", status.text())
+                    .addKeyValue("reason", status.message())
                     .log("servers do not support streaming; using blocking queries");
             withoutUntil = System.nanoTime() + WITHOUT.toNanos();
         }

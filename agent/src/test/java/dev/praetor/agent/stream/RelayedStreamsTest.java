@@ -55,8 +55,8 @@ final class RelayedStreamsTest {
     private static Request subscription(String datacenter) {
         byte[] message = new MessageWriter()
                 .number(1, 1)
-                .text(2, "web")
-                .text(5, datacenter)
+                .string(2, "web")
+                .string(5, datacenter)
                 .toByteArray();
         return new Request(message, Map.of(), new CallOrigin(new InetSocketAddress("127.0.0.1", 1), false));
     }

@@ -9,12 +9,12 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.grpc.Responder;
-import dev.praetor.grpc.ServerMethods;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.GrpcLimits;
 import dev.praetor.grpc.http2.GrpcPort;
 import dev.praetor.grpc.proto.MessageWriter;
+import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
@@ -139,15 +139,14 @@ final class StreamedHealthTest {
         MessageWriter events = new MessageWriter();
         for (String id : ids) {
             byte[] instance = new MessageWriter()
-                    .message(1, "n1", (node, name) -> node.text(2, name))
-                    .message(2, id, (service, name) -> service.text(2, name))
+                    .message(1, "n1", (node, name) -> node.string(2, name))
+                    .message(2, id, (service, name) -> service.string(2, name))
                     .toByteArray();
             events.framed(
                     instance,
-                    (event, bytes) ->
-                            event.number(1, index).message(10, bytes, (change, all) -> change.content(2, all)));
+                    (event, bytes) -> event.number(1, index).message(10, bytes, (change, all) -> change.bytes(2, all)));
         }
-        events.framed(index, (event, at) -> event.number(1, at).flag(2, true));
+        events.framed(index, (event, at) -> event.number(1, at).bool(2, true));
         Responder stream = next(subscriptions);
         stream.send(events.toByteArray());
         return stream;

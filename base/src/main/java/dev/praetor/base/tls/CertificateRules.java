@@ -38,7 +38,7 @@ public final class CertificateRules {
      * @return {@code null} if it is valid, otherwise the message that follows {@code x509: }
      */
     public static @Nullable String rejection(X509Certificate certificate, String host, Instant now) {
-        String validityError = outOfTime(certificate, now);
+        String validityError = validityError(certificate, now);
         return validityError != null ? validityError : mismatch(certificate, unbracketed(host));
     }
 
@@ -48,16 +48,16 @@ public final class CertificateRules {
     }
 
     /** Returns an error if the certificate is expired or not yet valid, otherwise {@code null}. */
-    static @Nullable String outOfTime(X509Certificate certificate, Instant now) {
+    static @Nullable String validityError(X509Certificate certificate, Instant now) {
         Instant end = certificate.getNotAfter().toInstant();
         if (now.isAfter(end)) {
-            return outOfTime(now, "after", end);
+            return validityError(now, "after", end);
         }
         Instant begin = certificate.getNotBefore().toInstant();
-        return now.isBefore(begin) ? outOfTime(now, "before", begin) : null;
+        return now.isBefore(begin) ? validityError(now, "before", begin) : null;
     }
 
-    private static String outOfTime(Instant now, String relation, Instant bound) {
+    private static String validityError(Instant now, String relation, Instant bound) {
         String local = now.truncatedTo(ChronoUnit.SECONDS)
                 .atZone(ZoneId.systemDefault())
                 .format(DateTimeFormatter.ISO_OFFSET_DATE_TIME);

@@ -66,7 +66,7 @@ final class ChainValidator {
 
     private @Nullable String reason() {
         X509Certificate own = chain.getFirst();
-        String outOfTime = CertificateRules.outOfTime(own, now);
+        String outOfTime = CertificateRules.validityError(own, now);
         if (outOfTime != null) {
             return outOfTime;
         }
@@ -151,7 +151,7 @@ final class ChainValidator {
 
     /** Returns why the signer of a path's last certificate is not a valid CA for it, or {@code null} if it is. */
     private @Nullable String invalid(X509Certificate authority, List<X509Certificate> path) {
-        String outOfTime = CertificateRules.outOfTime(authority, now);
+        String outOfTime = CertificateRules.validityError(authority, now);
         if (outOfTime != null) {
             return outOfTime;
         }

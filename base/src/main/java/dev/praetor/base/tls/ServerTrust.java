@@ -69,7 +69,7 @@ public final class ServerTrust extends X509ExtendedTrustManager {
             String host = session == null ? null : session.getPeerHost();
             rejection = CertificateRules.rejection(certificate, host == null ? "" : host, now);
         } else {
-            rejection = CertificateRules.outOfTime(certificate, now);
+            rejection = CertificateRules.validityError(certificate, now);
         }
         if (rejection != null) {
             throw cas.rejected(rejection, null);

@@ -20,7 +20,7 @@ public final class CheckedServices implements Closeable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final LongAdder looks = new LongAdder();
+    private final LongAdder checkCount = new LongAdder();
     private volatile String dead = "";
 
     public CheckedServices() throws IOException {
@@ -36,8 +36,8 @@ public final class CheckedServices implements Closeable {
     }
 
     /** Returns the number of check requests received so far, across all instances. */
-    public long looks() {
-        return looks.sum();
+    public long checkCount() {
+        return checkCount.sum();
     }
 
     /** Makes the instance stop responding. */
@@ -50,7 +50,7 @@ public final class CheckedServices implements Closeable {
     }
 
     private void respond(HttpExchange exchange) throws IOException {
-        looks.increment();
+        checkCount.increment();
         if (exchange.getRequestURI().getPath().equals(dead)) {
             awaitClose();
         }

@@ -43,25 +43,25 @@ final class AclData {
     }
 
     /** Returns the request that creates a token with the given policies. */
-    static byte[] creation(int token, IntStream policies) {
+    static byte[] createTokenRequest(int token, IntStream policies) {
         String links = policies.mapToObj(policy -> "{\"Name\": \"bench-" + policy + "\"}")
                 .collect(Collectors.joining(", ", "[", "]"));
         return Requests.put("/v1/acl/token", "{\"SecretID\": \"" + secret(token) + "\", \"Policies\": " + links + "}");
     }
 
     /** Adds a token to a request. */
-    static byte[] by(int token, byte[] request) {
+    static byte[] withToken(int token, byte[] request) {
         return Requests.withToken(request, secret(token));
     }
 
     /** Creates a token with 20 policies and adds it to each request. */
-    static List<byte[]> byOneToken(SimpleClient client, List<byte[]> requests) throws IOException {
+    static List<byte[]> withOneToken(SimpleClient client, List<byte[]> requests) throws IOException {
         int policies = 20;
         createPolicies(client, policies);
-        client.mustCall(creation(0, IntStream.range(0, policies)));
+        client.mustCall(createTokenRequest(0, IntStream.range(0, policies)));
         List<byte[]> guarded = new ArrayList<>();
         for (byte[] request : requests) {
-            guarded.add(by(0, request));
+            guarded.add(withToken(0, request));
         }
         return guarded;
     }

@@ -50,12 +50,12 @@ record AclTokens(String name, int tokens) implements Scenario {
     }
 
     private static byte[] creation(int token) {
-        return AclData.creation(token, IntStream.of(token % POLICIES));
+        return AclData.createTokenRequest(token, IntStream.of(token % POLICIES));
     }
 
     /** Reads a key that the token's policy names. */
     private static byte[] use(int token) {
-        return AclData.by(token, Requests.get(key(token % POLICIES)));
+        return AclData.withToken(token, Requests.get(key(token % POLICIES)));
     }
 
     private static String key(int number) {

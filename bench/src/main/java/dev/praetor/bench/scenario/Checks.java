@@ -51,10 +51,10 @@ record Checks(String name, int services, Duration time) implements Scenario {
 
     private void awaitChecks(CheckedServices checked, long expected) throws IOException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (checked.looks() < expected) {
+        while (checked.checkCount() < expected) {
             if (System.nanoTime() > deadline) {
                 throw new IOException(
-                        name + ": " + checked.looks() + " of " + expected + " checks ran within " + TIMEOUT);
+                        name + ": " + checked.checkCount() + " of " + expected + " checks ran within " + TIMEOUT);
             }
             pause(Duration.ofMillis(100));
         }
@@ -63,14 +63,15 @@ record Checks(String name, int services, Duration time) implements Scenario {
     private List<Measurement> cost(Target target, CheckedServices checked) throws IOException {
         Optional<ProcessMetrics> process = target.process();
         long cpuBefore = process.isPresent() ? process.get().cpuMicros() : 0;
-        long checksBefore = checked.looks();
+        long checksBefore = checked.checkCount();
         long started = System.nanoTime();
         pause(time);
         double seconds = (System.nanoTime() - started) / 1e9;
         double cpu = process.isPresent() ? process.get().cpuMicros() - cpuBefore : Double.NaN;
         return List.of(
                 new Measurement(name + ": CPU", "ms/s", cpu / 1e3 / seconds),
-                new Measurement(name + ": CPU per check", "us", cpu / (checked.looks() - checksBefore), CPU_BUDGET));
+                new Measurement(
+                        name + ": CPU per check", "us", cpu / (checked.checkCount() - checksBefore), CPU_BUDGET));
     }
 
     private double secondsUntilGone(SimpleClient client, CheckedServices checked) throws IOException {

@@ -27,7 +27,7 @@ record Replication(String name, int tokens, int entries) implements Scenario {
         try (SimpleClient client = new SimpleClient(target.address())) {
             AclData.createPolicies(client, POLICIES);
         }
-        Bulk.send(target, tokens, token -> AclData.creation(token, IntStream.of(token % POLICIES)));
+        Bulk.send(target, tokens, token -> AclData.createTokenRequest(token, IntStream.of(token % POLICIES)));
         Bulk.send(target, entries, Replication::entry);
         ResourceUsage use = ResourceUsage.of(target);
         long started = System.nanoTime();

@@ -30,7 +30,7 @@ public final class Scenarios {
         return List.of(
                 new ClosedLoop("kv-get", CLIENTS, load, 0.3, client -> kvGet(client, "")),
                 new WithAcls(new ClosedLoop(
-                        "acl-kv-get", CLIENTS, load, 0.3, client -> AclData.byOneToken(client, kvGet(client, "")))),
+                        "acl-kv-get", CLIENTS, load, 0.3, client -> AclData.withOneToken(client, kvGet(client, "")))),
                 new ClosedLoop("kv-put", CLIENTS, load, durable ? 0.5 : 0.3, client -> kvPut()),
                 new ClosedLoop("kv-list-1000", CLIENTS, load, 0.2, client -> kvList(client)),
                 new ClosedLoop("health-service-10", CLIENTS, load, 0.1, client -> health(client)),
@@ -39,7 +39,7 @@ public final class Scenarios {
                         CLIENTS,
                         load,
                         0.3,
-                        client -> AclData.byOneToken(client, health(client)))),
+                        client -> AclData.withOneToken(client, health(client)))),
                 new HttpsRequests("https-new", Https.Access.EVERYBODY, false, FEW_CLIENTS, load, 0.5),
                 new HttpsRequests(
                         "https-new-certificates",
@@ -58,8 +58,8 @@ public final class Scenarios {
                 // A change is cheap, so JIT warm-up takes many rounds.
                 new Streams("streams-2000", 2000, 10 * load.warmUpRounds(), 500, 0.1),
                 new Sidecars("mesh-60", 6, load),
-new Sidecars("mesh-300", 30, load),
-new Sidecars("mesh-3000", 300, load),
+                new Sidecars("mesh-300", 30, load),
+                new Sidecars("mesh-3000", 300, load),
                 aclWatchers("acl-watchers-1", 1, load),
                 aclWatchers("acl-watchers-50", 50, load),
                 new WithAcls(new AclTokens("acl-tokens", 100_000)),

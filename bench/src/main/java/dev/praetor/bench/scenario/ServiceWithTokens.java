@@ -19,7 +19,7 @@ record ServiceWithTokens(int tokens) implements Watchers.Subject {
         CatalogData.register(client, SERVICE, 10);
         AclData.createPolicies(client, tokens);
         for (int token = 0; token < tokens; token++) {
-            client.mustCall(AclData.creation(token, IntStream.of(token)));
+            client.mustCall(AclData.createTokenRequest(token, IntStream.of(token)));
         }
     }
 
@@ -30,7 +30,7 @@ record ServiceWithTokens(int tokens) implements Watchers.Subject {
 
     @Override
     public byte[] request(int watcher, String blocking) {
-        return AclData.by(watcher % tokens, Requests.get(blocking));
+        return AclData.withToken(watcher % tokens, Requests.get(blocking));
     }
 
     @Override

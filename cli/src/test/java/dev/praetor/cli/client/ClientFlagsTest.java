@@ -14,7 +14,7 @@ class ClientFlagsTest {
 
     @Test
     void trimsWhitespaceFromEnvironmentVariables() {
-        try (FakeAgent agent = new FakeAgent().response("PUT /v1/agent/leave", "")) {
+        try (FakeAgent agent = new FakeAgent().respond("PUT /v1/agent/leave", "")) {
             agent.variable("CONSUL_HTTP_ADDR", " " + agent.address() + "\r")
                     .variable("CONSUL_HTTP_TOKEN", "abc\r\n")
                     .variable("CONSUL_HTTP_SSL", "false\r")
@@ -37,7 +37,7 @@ class ClientFlagsTest {
     @Test
     void warnsAboutAnEmptyTokenFileAndUsesTheNextSource(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("token"), "\n");
-        try (FakeAgent agent = new FakeAgent().response("PUT /v1/agent/leave", "")) {
+        try (FakeAgent agent = new FakeAgent().respond("PUT /v1/agent/leave", "")) {
             assertThat(agent.run("leave", "-token-file=" + file, "-token=abc").error())
                     .isEqualTo("Warning: the token file \"" + file + "\" is empty and is ignored\n");
             assertThat(agent.lastHeader("X-Consul-Token")).isEqualTo("abc");
@@ -47,7 +47,7 @@ class ClientFlagsTest {
     @Test
     void readsUtf16TokenFiles(@TempDir Path directory) throws IOException {
         Path file = Files.write(directory.resolve("token"), "\ufeffabc\r\n".getBytes(StandardCharsets.UTF_16LE));
-        try (FakeAgent agent = new FakeAgent().response("PUT /v1/agent/leave", "")) {
+        try (FakeAgent agent = new FakeAgent().respond("PUT /v1/agent/leave", "")) {
             agent.run("leave", "-token-file=" + file);
             assertThat(agent.lastHeader("X-Consul-Token")).isEqualTo("abc");
         }

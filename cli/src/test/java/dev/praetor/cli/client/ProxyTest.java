@@ -18,7 +18,7 @@ class ProxyTest {
 
     @Test
     void usesTheProxyForARemoteAgent() {
-        proxy.response("PUT http://consul.test:8500/v1/agent/leave", "")
+        proxy.respond("PUT http://consul.test:8500/v1/agent/leave", "")
                 .variable("http_proxy", "http://name:word@" + proxy.address())
                 .variable("CONSUL_HTTP_ADDR", "consul.test:8500");
         assertThat(proxy.run("leave").error()).isEmpty();
@@ -28,7 +28,7 @@ class ProxyTest {
 
     @Test
     void bypassesTheProxyForALocalAgent() {
-        proxy.response("PUT /v1/agent/leave", "").variable("HTTP_PROXY", "127.0.0.1:1");
+        proxy.respond("PUT /v1/agent/leave", "").variable("HTTP_PROXY", "127.0.0.1:1");
         assertThat(proxy.run("leave").error()).isEmpty();
         proxy.variable("CONSUL_HTTP_ADDR", "consul.test:8500");
         assertThat(proxy.run("leave").error()).contains("proxyconnect tcp: dial tcp 127.0.0.1:1: connect: ");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** cli.md section 2.2, row {@code event}. The expected requests and messages are those of Consul 1.21.4. */
 class EventCommandTest {
 
-    private final FakeAgent agent = new FakeAgent().response("GET /v1/agent/self", "{}");
+    private final FakeAgent agent = new FakeAgent().respond("GET /v1/agent/self", "{}");
 
     @AfterEach
     void close() {
@@ -19,7 +19,7 @@ class EventCommandTest {
 
     @Test
     void checksTheAgentThenFires() {
-        agent.response("PUT /v1/event/fire/a%2Fb%25c", "{\"ID\":\"x1\"}");
+        agent.respond("PUT /v1/event/fire/a%2Fb%25c", "{\"ID\":\"x1\"}");
         assertThat(agent.run("event", "-name=a/b%c", "-node=.*", "-service=s", "-tag=t", "pay load"))
                 .isEqualTo(new Ended(0, "Event ID: x1\n", ""));
         assertThat(agent.requests())
@@ -29,16 +29,16 @@ class EventCommandTest {
 
     @Test
     void sendsAnEmptyBodyWithoutAPayload() {
-        agent.response("PUT /v1/event/fire/x", "{\"ID\":\"x1\"}");
+        agent.respond("PUT /v1/event/fire/x", "{\"ID\":\"x1\"}");
         assertThat(agent.run("event", "-name=x").code()).isZero();
         assertThat(agent.lastRequest()).isEqualTo("PUT /v1/event/fire/x");
     }
 
     @Test
     void distinguishesARejectedEventFromAnAgentError() {
-        assertThat(agent.response("PUT /v1/event/fire/x", 500, "too large\n").run("event", "-name=x"))
+        assertThat(agent.respond("PUT /v1/event/fire/x", 500, "too large\n").run("event", "-name=x"))
                 .isEqualTo(new Ended(1, "", "Error firing event: Unexpected response code: 500 (too large)\n"));
-        assertThat(agent.response("GET /v1/agent/self", 403, "no").run("event", "-name=x"))
+        assertThat(agent.respond("GET /v1/agent/self", 403, "no").run("event", "-name=x"))
                 .isEqualTo(new Ended(1, "", "Error querying Consul agent: Unexpected response code: 403 (no)\n"));
     }
 

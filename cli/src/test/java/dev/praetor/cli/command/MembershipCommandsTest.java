@@ -26,7 +26,7 @@ class MembershipCommandsTest {
 
     @Test
     void joinsEachAddressAndCountsSuccesses() {
-        agent.response("PUT /v1/agent/join/10.0.0.1", "").response("PUT /v1/agent/join/10.0.0.2", 500, "no\n");
+        agent.respond("PUT /v1/agent/join/10.0.0.1", "").respond("PUT /v1/agent/join/10.0.0.2", 500, "no\n");
         assertThat(agent.run("join", "10.0.0.1", "10.0.0.2", "10.0.0.1"))
                 .isEqualTo(new Ended(
                         0,
@@ -43,10 +43,10 @@ class MembershipCommandsTest {
 
     @Test
     void forceLeavesOneMember() {
-        agent.response("PUT /v1/agent/force-leave/n", "");
+        agent.respond("PUT /v1/agent/force-leave/n", "");
         assertThat(agent.run("force-leave", "-prune", "-wan", "n")).isEqualTo(new Ended(0, "", ""));
         assertThat(agent.lastRequest()).isEqualTo("PUT /v1/agent/force-leave/n?prune=1&wan=1");
-        agent.response("PUT /v1/agent/force-leave/g", 500, "agent: No node found with name 'g'");
+        agent.respond("PUT /v1/agent/force-leave/g", 500, "agent: No node found with name 'g'");
         assertThat(agent.run("force-leave", "g"))
                 .isEqualTo(new Ended(
                         1,
@@ -60,7 +60,7 @@ class MembershipCommandsTest {
 
     @Test
     void listsKeysOfAllPools() {
-        agent.response("GET /v1/operator/keyring", """
+        agent.respond("GET /v1/operator/keyring", """
             [{"WAN":true,"Datacenter":"dc1","Segment":"","Keys":{"b":1,"a":3},"PrimaryKeys":{"a":3},"NumNodes":3},
              {"WAN":false,"Datacenter":"dc1","Segment":"","Keys":{"a":5},"PrimaryKeys":{"a":5},"NumNodes":5}]
             """);
@@ -95,10 +95,10 @@ class MembershipCommandsTest {
         "-remove,DELETE,Removing gossip encryption key..."
     })
     void changesKeys(String flag, String method, String text) {
-        agent.response(method + " /v1/operator/keyring", "");
+        agent.respond(method + " /v1/operator/keyring", "");
         assertThat(agent.run("keyring", flag, KEY)).isEqualTo(new Ended(0, "==> " + text + "\n", ""));
         assertThat(agent.lastRequest()).isEqualTo(method + " /v1/operator/keyring {\"Key\":\"" + KEY + "\"}");
-        agent.response(method + " /v1/operator/keyring", 500, "1 error occurred:\n\t* n: no\n\n");
+        agent.respond(method + " /v1/operator/keyring", 500, "1 error occurred:\n\t* n: no\n\n");
         assertThat(agent.run("keyring", flag + "=x"))
                 .isEqualTo(new Ended(
                         1,
@@ -129,11 +129,11 @@ class MembershipCommandsTest {
 
     @Test
     void estimatesRttBetweenNodes() {
-        agent.response(
+        agent.respond(
                 "GET /v1/coordinate/nodes",
                 "[{\"Node\":\"a\",\"Segment\":\"\",\"Coord\":" + coordinate(0.001, 0.0001)
                         + "},{\"Node\":\"b\",\"Segment\":\"\",\"Coord\":" + coordinate(0.0035, 0.00001) + "}]");
-        agent.response("GET /v1/agent/self", "{\"Config\":{\"NodeName\":\"b\",\"Datacenter\":\"dc1\"}}");
+        agent.respond("GET /v1/agent/self", "{\"Config\":{\"NodeName\":\"b\",\"Datacenter\":\"dc1\"}}");
         assertThat(agent.run("rtt", "a", "b"))
                 .isEqualTo(new Ended(0, "Estimated a <-> b rtt: 2.610 ms (using LAN coordinates)\n", ""));
         assertThat(agent.run("rtt", "a").out()).isEqualTo("Estimated a <-> b rtt: 2.610 ms (using LAN coordinates)\n");
@@ -143,13 +143,13 @@ class MembershipCommandsTest {
 
     @Test
     void estimatesRttBetweenDatacenters() {
-        agent.response(
+        agent.respond(
                 "GET /v1/coordinate/datacenters",
                 "[{\"Datacenter\":\"dc1\",\"AreaID\":\"wan\",\"Coordinates\":[{\"Node\":\"a\",\"Coord\":"
                         + coordinate(0, 0) + "}]},"
                         + "{\"Datacenter\":\"dc2\",\"AreaID\":\"wan\",\"Coordinates\":[{\"Node\":\"a\",\"Coord\":"
                         + coordinate(0.02, 0) + "}]}]");
-        agent.response("GET /v1/agent/self", "{\"Config\":{\"NodeName\":\"a\",\"Datacenter\":\"dc1\"}}");
+        agent.respond("GET /v1/agent/self", "{\"Config\":{\"NodeName\":\"a\",\"Datacenter\":\"dc1\"}}");
         String estimated = "Estimated a.dc2 <-> a.dc1 rtt: 20.000 ms (using WAN coordinates)\n";
         assertThat(agent.run("rtt", "-wan", "a.dc2", "a.dc1").out()).isEqualTo(estimated);
         assertThat(agent.run("rtt", "-wan", "a.dc2").out()).isEqualTo(estimated);
@@ -165,14 +165,14 @@ class MembershipCommandsTest {
     void reportsRttErrors() {
         assertThat(agent.run("rtt").error())
                 .startsWith("One or two node names must be specified\n\nUsage: praetor rtt [options] node1 [node2]\n");
-        agent.response("GET /v1/coordinate/nodes", 401, "Coordinate support disabled");
+        agent.respond("GET /v1/coordinate/nodes", 401, "Coordinate support disabled");
         assertThat(agent.run("rtt", "a", "b").error())
                 .isEqualTo("Error getting coordinates: Unexpected response code: 401 (Coordinate support disabled)\n");
         assertThat(agent.run("rtt", "a").error())
                 .startsWith("Unable to look up agent info: Unexpected response code: 404 ");
-        agent.response("GET /v1/coordinate/nodes", "[{\"Node\":\"a\",\"Coord\":{\"Vec\":[1],\"Height\":0}}]");
+        agent.respond("GET /v1/coordinate/nodes", "[{\"Node\":\"a\",\"Coord\":{\"Vec\":[1],\"Height\":0}}]");
         assertThat(agent.run("rtt", "a", "a").error()).isEqualTo("dimensions do not match\n");
-        agent.response(
+        agent.respond(
                 "GET /v1/coordinate/nodes", "[{\"Node\":\"a\",\"Coord\":{\"Vec\":[0,0,0,0,0,0,0,0],\"Height\":1e21}}]");
         assertThat(agent.run("rtt", "a", "a").out())
                 .isEqualTo("Estimated a <-> a rtt: -9223372036854.777 ms (using LAN coordinates)\n");

@@ -227,7 +227,7 @@ public final class JRaftConsensus implements Consensus {
     private record SnapshotRule(Duration interval, long threshold) {}
 
     @Override
-    public synchronized void snapshotWhen(Duration interval, long threshold) {
+    public synchronized void configureSnapshots(Duration interval, long threshold) {
         boolean otherInterval = !interval.equals(snapshotRule.interval());
         snapshotRule = new SnapshotRule(interval, threshold);
         if (otherInterval && !closed) {
@@ -431,7 +431,7 @@ public final class JRaftConsensus implements Consensus {
     }
 
     @Override
-    public Duration timeSinceLeaderContact() {
+    public Duration heartbeatInterval() {
         return electionTimeout.dividedBy(EngineOptions.HEARTBEATS_PER_ELECTION_TIMEOUT);
     }
 

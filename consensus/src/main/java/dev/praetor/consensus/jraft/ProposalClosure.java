@@ -43,7 +43,7 @@ final class ProposalClosure implements Closure {
     private void complete(Submission submission) {
         if (responded.compareAndSet(false, true)) {
             inFlight.decrementAndGet();
-            proposal.response(submission);
+            proposal.complete(submission);
         }
     }
 }

@@ -207,7 +207,7 @@ public final class LocalConsensus implements Consensus {
             if (proposal == null) {
                 break;
             }
-            if (leads && proposal.fits(now.term())) {
+            if (leads && proposal.allowsTerm(now.term())) {
                 waiting.add(proposal);
             } else {
                 refused.add(proposal);
@@ -231,7 +231,7 @@ public final class LocalConsensus implements Consensus {
         proposals.clear();
         for (Proposal proposal : refused) {
             inFlight.decrementAndGet();
-            proposal.response(submission);
+            proposal.complete(submission);
         }
     }
 
@@ -256,13 +256,13 @@ public final class LocalConsensus implements Consensus {
                 apply(entry, changes, completions);
             }
         } catch (RuntimeException e) {
-            completions.forEach(response -> response.proposal().response(new Submission.Unknown(SHUTDOWN)));
+            completions.forEach(response -> response.proposal().complete(new Submission.Unknown(SHUTDOWN)));
             throw e;
         }
         publish(entries.getLast(), changes);
         inFlight.addAndGet(-completions.size());
         for (Completion response : completions) {
-            response.proposal().response(response.submission());
+            response.proposal().complete(response.submission());
         }
     }
 

@@ -71,10 +71,10 @@ record JwtProviders(Map<String, JWTProviderConfigEntry> byName) {
             return Optional.empty();
         }
         List<Message> accepted = new ArrayList<>();
-        for (IntentionJWTProvider wanted : alternatives(requirement)) {
-            JWTProviderConfigEntry provider = byName.get(wanted.name());
+        for (IntentionJWTProvider expected : alternatives(requirement)) {
+            JWTProviderConfigEntry provider = byName.get(expected.name());
             if (provider != null) {
-                List<Message> claims = Lists.orEmpty(wanted.verifyClaims()).stream()
+                List<Message> claims = Lists.orEmpty(expected.verifyClaims()).stream()
                         .map(claim -> claim(provider, Lists.orEmpty(claim.path()), claim.value()))
                         .toList();
                 accepted.add(

@@ -44,10 +44,10 @@ final class KeyringResponders {
     }
 
     void register() {
-        queries.response(KeyringOperation.INSTALL.query(), change("install-key", Keyring::add));
-        queries.response(KeyringOperation.USE.query(), change("use-key", Keyring::use));
-        queries.response(KeyringOperation.REMOVE.query(), change("remove-key", Keyring::remove));
-        queries.response(KeyringOperation.LIST.query(), (payload, response) -> list(response));
+        queries.register(KeyringOperation.INSTALL.query(), change("install-key", Keyring::add));
+        queries.register(KeyringOperation.USE.query(), change("use-key", Keyring::use));
+        queries.register(KeyringOperation.REMOVE.query(), change("remove-key", Keyring::remove));
+        queries.register(KeyringOperation.LIST.query(), (payload, response) -> list(response));
     }
 
     /** A change to a keyring. */

@@ -36,7 +36,7 @@ final class NameConflicts {
     }
 
     void register() {
-        queries.response(QUERY, (payload, response) -> {
+        queries.register(QUERY, (payload, response) -> {
             String name = payload.utf8();
             if (name.equals(core.self())) {
                 return;

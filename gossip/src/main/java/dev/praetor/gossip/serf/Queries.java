@@ -50,7 +50,7 @@ final class Queries {
     }
 
     /** Registers the responder for a query name. */
-    void response(String name, Responder responder) {
+    void register(String name, Responder responder) {
         responders.put(name, responder);
     }
 

@@ -89,7 +89,7 @@ final class StateExchange {
     }
 
     /** Responds to an inbound push/pull, then merges the remote state. */
-    void response(Transport.IncomingStream stream, PushPull remote) {
+    void respond(Transport.IncomingStream stream, PushPull remote) {
         if (pending >= MAX_PENDING) {
             context.log.error("Too many pending push/pull requests");
             stream.close();
@@ -97,7 +97,7 @@ final class StateExchange {
         }
         pending++;
         PushPull local = merge.local(remote.join());
-        stream.response(() -> streams.write(local), () -> context.thread.execute(() -> pending--));
+        stream.respond(() -> streams.write(local), () -> context.thread.execute(() -> pending--));
         String failure = merge.merge(remote, null);
         if (failure != null) {
             context.log.error("Failed push/pull merge: " + failure + " " + PoolLog.from(stream.from()));

@@ -39,7 +39,7 @@ final class StreamReceiver {
     private void handle(Transport.IncomingStream stream, Message message) {
         switch (message) {
             case Ping ping -> respond(stream, ping);
-            case PushPull remote -> onThread(stream, () -> exchanges.response(stream, remote));
+            case PushPull remote -> onThread(stream, () -> exchanges.respond(stream, remote));
             case UserMessage user -> {
                 stream.close();
                 onThread(stream, () -> context.delegate.message(user.content().array(), stream.from()));
@@ -67,7 +67,7 @@ final class StreamReceiver {
             stream.close();
             return;
         }
-        stream.response(() -> streams.write(new Ack(ping.seqNo(), null)), StreamReceiver::nothing);
+        stream.respond(() -> streams.write(new Ack(ping.seqNo(), null)), StreamReceiver::nothing);
     }
 
     /** Rejects a message, sending the reason to the peer unless the error is only to be logged. */
@@ -82,7 +82,7 @@ final class StreamReceiver {
         }
         String reason = String.valueOf(cause.getMessage());
         context.log.error("failed to receive: " + reason + " " + PoolLog.from(stream.from()));
-        stream.response(() -> streams.write(new ErrorMessage(reason)), StreamReceiver::nothing);
+        stream.respond(() -> streams.write(new ErrorMessage(reason)), StreamReceiver::nothing);
     }
 
     private static void nothing() {}

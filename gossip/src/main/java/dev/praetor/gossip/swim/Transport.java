@@ -79,7 +79,7 @@ public interface Transport extends AutoCloseable {
         void damaged(IncomingStream stream, CodecException cause);
     }
 
-    /** An inbound stream. Close it by calling exactly one of {@link #response} and {@link #close}. Thread-safe. */
+    /** An inbound stream. Close it by calling exactly one of {@link #respond} and {@link #close}. Thread-safe. */
     interface IncomingStream {
 
         InetSocketAddress from();
@@ -90,7 +90,7 @@ public interface Transport extends AutoCloseable {
          * @param message supplies the bytes, on a thread that may block
          * @param closed runs on any thread once the stream is closed
          */
-        void response(Supplier<byte[]> message, Runnable closed);
+        void respond(Supplier<byte[]> message, Runnable closed);
 
         void close();
     }

@@ -135,7 +135,7 @@ final class IncomingHandler extends ChannelInboundHandlerAdapter implements Inco
     }
 
     @Override
-    public void response(Supplier<byte[]> message, Runnable closed) {
+    public void respond(Supplier<byte[]> message, Runnable closed) {
         ChannelHandlerContext open = context;
         if (open == null) {
             closed.run();

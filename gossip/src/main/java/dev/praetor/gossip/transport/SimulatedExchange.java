@@ -76,7 +76,7 @@ final class SimulatedExchange implements Transport.IncomingStream {
     }
 
     @Override
-    public void response(Supplier<byte[]> message, Runnable closed) {
+    public void respond(Supplier<byte[]> message, Runnable closed) {
         byte[] bytes = message.get();
         network.schedule(network.delay(), () -> {
             closed.run();

@@ -104,7 +104,7 @@ class ClusterSimulationTest {
     void allMembersSeeEachOther() {
         cluster(20);
         members.values()
-                .forEach(member -> assertThat(member.story)
+                .forEach(member -> assertThat(member.memberEvents)
                         .as(member.name)
                         .hasSize(20)
                         .doesNotHaveDuplicates()
@@ -124,7 +124,9 @@ class ClusterSimulationTest {
         expected.put("n3", MemberStatus.FAILED);
         expected.put("n5", MemberStatus.LEFT);
         until(Duration.ofSeconds(60), () -> allSee(expected));
-        assertThat(members.get("n0").story).contains("FAILED n3", "LEFT n5").doesNotContain("FAILED n5");
+        assertThat(members.get("n0").memberEvents)
+                .contains("FAILED n3", "LEFT n5")
+                .doesNotContain("FAILED n5");
     }
 
     @Test
@@ -143,7 +145,7 @@ class ClusterSimulationTest {
         until(Duration.ofSeconds(20), () -> allSee(expected));
         advance(Duration.ofMinutes(2));
         assertThat(allSee(expected)).isTrue();
-        assertThat(members.get("n0").story).containsSequence("LEFT n4", "FAILED n2", "JOINED n4");
+        assertThat(members.get("n0").memberEvents).containsSequence("LEFT n4", "FAILED n2", "JOINED n4");
     }
 
     @Test
@@ -151,7 +153,7 @@ class ClusterSimulationTest {
         cluster(3);
         members.get("n2").pool.present(false);
         members.get("n2").pool.present(true);
-        until(Duration.ofSeconds(20), () -> members.get("n0").story.contains("LEFT n2"));
+        until(Duration.ofSeconds(20), () -> members.get("n0").memberEvents.contains("LEFT n2"));
         until(Duration.ofSeconds(20), () -> allSee(allAlive()));
         List<Outcome<Void>> left = new ArrayList<>();
         members.get("n1").pool.present(false);
@@ -390,8 +392,8 @@ class ClusterSimulationTest {
                                         && each.tag("role").equals("consul"))));
         until(Duration.ofSeconds(10), () -> !outcomes.isEmpty());
         assertThat(outcomes).containsExactly(Outcome.done());
-        assertThat(members.get("n0").story).contains("UPDATED n2");
-        assertThat(members.get("n2").story).contains("UPDATED n2");
+        assertThat(members.get("n0").memberEvents).contains("UPDATED n2");
+        assertThat(members.get("n2").memberEvents).contains("UPDATED n2");
     }
 
     @Test

@@ -30,7 +30,7 @@ final class SimulatedMember implements PoolListener {
     final String name;
     final SimulatedHost host;
     final SerfPool pool;
-    final List<String> story = new ArrayList<>();
+    final List<String> memberEvents = new ArrayList<>();
     final Map<String, Integer> events = new HashMap<>();
     private final Map<String, Long> clocks = new HashMap<>();
 
@@ -71,7 +71,7 @@ final class SimulatedMember implements PoolListener {
 
     @Override
     public void member(MemberEvent event) {
-        story.add(event.kind() + " " + event.member().name());
+        memberEvents.add(event.kind() + " " + event.member().name());
     }
 
     @Override

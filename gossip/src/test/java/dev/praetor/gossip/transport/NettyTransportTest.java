@@ -52,7 +52,7 @@ final class NettyTransportTest {
         @Override
         public void stream(Transport.IncomingStream stream, byte[] message) {
             messages.add(message);
-            stream.response(() -> message, () -> {});
+            stream.respond(() -> message, () -> {});
         }
 
         @Override

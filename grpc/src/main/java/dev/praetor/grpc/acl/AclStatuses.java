@@ -11,6 +11,8 @@ final class AclStatuses {
 
     static Status of(Throwable cause) {
         Status known = RpcStatuses.of(cause);
-        return known.text().equals("ACL support disabled") ? new Status(Code.FAILED_PRECONDITION, known.text()) : known;
+        return known.message().equals("ACL support disabled")
+                ? new Status(Code.FAILED_PRECONDITION, known.message())
+                : known;
     }
 }

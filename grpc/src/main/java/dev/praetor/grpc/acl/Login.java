@@ -31,7 +31,7 @@ public record Login(Router router) implements Method {
                     switch (outcome) {
                         case Outcome.Failure<RpcResponse<ACLToken>>(Throwable cause) -> responder.end(toStatus(cause));
                         case Outcome.Success<RpcResponse<ACLToken>>(RpcResponse<ACLToken> response) ->
-                            responder.answer(encode(response.value()));
+                            responder.respond(encode(response.value()));
                     }
                 });
     }
@@ -51,7 +51,7 @@ public record Login(Router router) implements Method {
     /** Any otherwise unclassified error means that the auth method rejected the credential. */
     private static Status toStatus(Throwable cause) {
         Status known = AclStatuses.of(cause);
-        String text = known.text();
+        String text = known.message();
         if (text.startsWith(UNKNOWN_METHOD)) {
             return new Status(Code.INVALID_ARGUMENT, text.substring("ACL not found: ".length()));
         }

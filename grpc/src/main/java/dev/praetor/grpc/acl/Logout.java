@@ -32,8 +32,8 @@ public record Logout(Router router) implements Method {
         Status error = outcome instanceof Outcome.Failure<RpcResponse<Boolean>>(Throwable cause)
                 ? AclStatuses.of(cause)
                 : null;
-        if (error == null || error.text().equals("ACL not found")) {
-            responder.answer(AclProto.LOGOUT_RESPONSE.frame(new AclProto.LogoutResponse()));
+        if (error == null || error.message().equals("ACL not found")) {
+            responder.respond(AclProto.LOGOUT_RESPONSE.frame(new AclProto.LogoutResponse()));
         } else {
             responder.end(error);
         }

@@ -17,7 +17,7 @@ final class CaStatuses {
 
     static Status of(Throwable cause) {
         Status status = RpcStatuses.of(cause);
-        String text = status.text();
+        String text = status.message();
         if (text.equals(CaErrors.NOT_INITIALIZED)) {
             return new Status(Code.FAILED_PRECONDITION, "Connect CA is not yet initialized");
         }

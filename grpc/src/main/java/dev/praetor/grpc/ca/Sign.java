@@ -31,7 +31,7 @@ public record Sign(Router router) implements Method {
                         case Outcome.Failure<RpcResponse<IssuedCert>>(Throwable cause) ->
                             responder.end(CaStatuses.of(cause));
                         case Outcome.Success<RpcResponse<IssuedCert>>(RpcResponse<IssuedCert> issued) ->
-                            responder.answer(CaProto.SIGN_RESPONSE.frame(
+                            responder.respond(CaProto.SIGN_RESPONSE.frame(
                                     new CaProto.SignResponse(issued.value().certPem())));
                     }
                 });

@@ -22,7 +22,7 @@ public record Health(Set<String> services, boolean watching) implements Method {
         if (watching) {
             responder.send(status(known ? HealthProto.SERVING : HealthProto.SERVICE_UNKNOWN));
         } else if (known) {
-            responder.answer(status(HealthProto.SERVING));
+            responder.respond(status(HealthProto.SERVING));
         } else {
             responder.end(new Status(Code.NOT_FOUND, "unknown service"));
         }

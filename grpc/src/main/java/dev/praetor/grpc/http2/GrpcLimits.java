@@ -5,15 +5,20 @@ import java.time.Duration;
 /**
  * The limits of one {@link GrpcPort}.
  *
- * @param patience how long a request may stay incomplete, or a response unread, before the call is reset
- * @param silence a client that has sent nothing for this long is pinged. Client agents send a ping every 30 s while they have a call open
- * @param reply how long the client has to acknowledge that ping before its connection is closed
+ * @param stallTimeout how long a request may stay incomplete, or a response unread, before the call is reset
+ * @param pingAfter a client that has sent nothing for this long is pinged. Client agents send a ping every 30 s while they have a call open
+ * @param pingTimeout how long the client has to acknowledge that ping before its connection is closed
  * @param preface how long a new connection has to send the HTTP/2 preface
  * @param connectionsPerClient connections from one address; zero for no limit
  * @param memory bytes that all connections together may hold; the connections from one address may hold half of it
  */
 public record GrpcLimits(
-        Duration patience, Duration silence, Duration reply, Duration preface, int connectionsPerClient, long memory) {
+        Duration stallTimeout,
+        Duration pingAfter,
+        Duration pingTimeout,
+        Duration preface,
+        int connectionsPerClient,
+        long memory) {
 
     /** The limits of the server port, which counts the connections of each address itself. */
     public static final GrpcLimits DEFAULT = new GrpcLimits(
@@ -31,16 +36,16 @@ public record GrpcLimits(
 
     /** Returns a copy with a different preface deadline. */
     public GrpcLimits withPreface(Duration deadline) {
-        return new GrpcLimits(patience, silence, reply, deadline, connectionsPerClient, memory);
+        return new GrpcLimits(stallTimeout, pingAfter, pingTimeout, deadline, connectionsPerClient, memory);
     }
 
     /** Returns a copy with a different per-address connection limit. */
     public GrpcLimits withConnectionsPerClient(int connections) {
-        return new GrpcLimits(patience, silence, reply, preface, connections, memory);
+        return new GrpcLimits(stallTimeout, pingAfter, pingTimeout, preface, connections, memory);
     }
 
     /** Returns a copy with a different memory limit, in bytes. */
     public GrpcLimits withMemory(long bytes) {
-        return new GrpcLimits(patience, silence, reply, preface, connectionsPerClient, bytes);
+        return new GrpcLimits(stallTimeout, pingAfter, pingTimeout, preface, connectionsPerClient, bytes);
     }
 }

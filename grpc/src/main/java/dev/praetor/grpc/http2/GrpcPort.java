@@ -37,7 +37,7 @@ public final class GrpcPort implements ChannelTakeover {
         String client = PortBudget.clientOf(origin.address());
         Status rejection = budget.connect(client, ConnectionMemory.IDLE);
         if (rejection != null) {
-            reject(channel, rejection.text());
+            reject(channel, rejection.message());
             return;
         }
         ConnectionMemory memory = new ConnectionMemory(budget, client);

@@ -296,7 +296,7 @@ final class IncomingCall implements Responder {
         if (dispatched) {
             cancelTimer();
             timer = connection.schedule(
-                    this::release, connection.limits().patience().toNanos());
+                    this::release, connection.limits().stallTimeout().toNanos());
         } else {
             release();
         }

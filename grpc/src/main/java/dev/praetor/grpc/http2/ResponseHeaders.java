@@ -38,7 +38,7 @@ final class ResponseHeaders {
     static Http2Headers end(Status status, boolean first) {
         Http2Headers headers = first ? head() : new DefaultHttp2Headers(false);
         headers.add(STATUS, AsciiString.of(Integer.toString(status.code().number())));
-        return status.text().isEmpty() ? headers : headers.add(MESSAGE, AsciiString.of(escaped(status.text())));
+        return status.message().isEmpty() ? headers : headers.add(MESSAGE, AsciiString.of(escaped(status.message())));
     }
 
     /** Returns the trailers-only response to a request that is not valid gRPC. */

@@ -97,8 +97,10 @@ final class ServerConnection extends Http2EventAdapter {
     /** Schedules the next check for stalled calls and for a silent client. */
     private void scheduleTimeoutCheck() {
         long pause = Math.min(
-                        limits.patience().toNanos(),
-                        Math.min(limits.silence().toNanos(), limits.reply().toNanos()))
+                        limits.stallTimeout().toNanos(),
+                        Math.min(
+                                limits.pingAfter().toNanos(),
+                                limits.pingTimeout().toNanos()))
                 / 3;
         nextTimeoutCheck = schedule(this::checkTimeouts, pause);
     }
@@ -109,11 +111,11 @@ final class ServerConnection extends Http2EventAdapter {
         }
         long now = System.nanoTime();
         long silence = now - lastReadAt;
-        if (silence > limits.silence().plus(limits.reply()).toNanos()) {
+        if (silence > limits.pingAfter().plus(limits.pingTimeout()).toNanos()) {
             context.close();
             return;
         }
-        if (silence > limits.silence().toNanos() && !pingSent) {
+        if (silence > limits.pingAfter().toNanos() && !pingSent) {
             pingSent = true;
             handler.encoder().writePing(context, false, now, context.newPromise());
             flush();
@@ -121,7 +123,8 @@ final class ServerConnection extends Http2EventAdapter {
         try {
             handler.connection().forEachActiveStream(stream -> {
                 IncomingCall call = stream.getProperty(calls);
-                if (call != null && call.hasWaitedSince(now - limits.patience().toNanos())) {
+                if (call != null
+                        && call.hasWaitedSince(now - limits.stallTimeout().toNanos())) {
                     call.reset();
                 }
                 return true;
@@ -196,7 +199,7 @@ final class ServerConnection extends Http2EventAdapter {
      */
     private void reject(Http2Stream stream, Status status, boolean last) throws Http2Exception {
         if (unsentRejections >= MAX_UNSENT_REJECTIONS) {
-            throw Http2Exception.connectionError(Http2Error.ENHANCE_YOUR_CALM, "%s", status.text());
+            throw Http2Exception.connectionError(Http2Error.ENHANCE_YOUR_CALM, "%s", status.message());
         }
         unsentRejections++;
         handler.encoder()

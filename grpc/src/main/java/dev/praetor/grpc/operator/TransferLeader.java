@@ -29,7 +29,7 @@ public record TransferLeader(Router router) implements Method {
                         case Outcome.Failure<RpcResponse<Boolean>>(Throwable cause) ->
                             responder.end(RpcStatuses.of(cause));
                         case Outcome.Success<RpcResponse<Boolean>>(RpcResponse<Boolean> response) ->
-                            responder.answer(
+                            responder.respond(
                                     OperatorProto.RESPONSE.frame(new TransferLeaderResponse(response.value())));
                     }
                 });

@@ -56,7 +56,7 @@ public record Field(int number, String name, ValueType type, Label label, boolea
 
     private void writeEntry(MessageWriter out, String key, @Nullable Object value) {
         int start = out.beginMessage(number);
-        out.text(KEY, key);
+        out.string(KEY, key);
         if (value != null && !type.isOmitted(value)) {
             type.write(out, VALUE, value);
         }
@@ -86,7 +86,7 @@ public record Field(int number, String name, ValueType type, Label label, boolea
         Object value = null;
         for (int field = entry.next(); field != 0; field = entry.next()) {
             if (field == KEY && entry.wireType() == WireType.LENGTH) {
-                key = entry.text();
+                key = entry.string();
             } else if (field == VALUE && entry.wireType() == type.wireType()) {
                 value = type.read(entry, value);
             }

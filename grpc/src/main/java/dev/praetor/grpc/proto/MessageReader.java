@@ -81,7 +81,7 @@ public final class MessageReader {
     }
 
     /** Reads a double field. */
-    public double decimal() {
+    public double float64() {
         consume(FIXED64);
         int start = position;
         skipBytes(Long.BYTES);
@@ -98,11 +98,11 @@ public final class MessageReader {
         return varint();
     }
 
-    public boolean flag() {
+    public boolean bool() {
         return number() != 0;
     }
 
-    public String text() {
+    public String string() {
         consume(LENGTH);
         int length = length();
         position += length;

@@ -51,12 +51,12 @@ public final class MessageWriter {
     }
 
     /** Writes a string field. */
-    public MessageWriter text(int field, String value) {
+    public MessageWriter string(int field, String value) {
         return value.isEmpty() ? this : oneOf(field, value);
     }
 
     /** Writes a bytes field. */
-    public MessageWriter content(int field, byte[] value) {
+    public MessageWriter bytes(int field, byte[] value) {
         return value.length == 0 ? this : oneOf(field, value);
     }
 
@@ -65,7 +65,7 @@ public final class MessageWriter {
         return value == 0 ? this : oneOf(field, value);
     }
 
-    public MessageWriter flag(int field, boolean value) {
+    public MessageWriter bool(int field, boolean value) {
         return number(field, value ? 1 : 0);
     }
 

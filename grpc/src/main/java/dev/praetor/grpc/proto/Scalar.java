@@ -86,12 +86,12 @@ public final class Scalar extends ValueType {
     @Override
     Object read(MessageReader in, @Nullable Object earlier) {
         return switch (kind) {
-            case STRING -> in.text();
+            case STRING -> in.string();
             case BYTES -> in.bytes();
-            case BOOL -> in.flag();
+            case BOOL -> in.bool();
             case INT -> (int) in.number();
             case LONG -> in.number();
-            case DOUBLE -> in.decimal();
+            case DOUBLE -> in.float64();
         };
     }
 }

@@ -15,10 +15,10 @@ import java.util.List;
  */
 record Subject(ListCheckServiceNodes query, ViewRule<List<CheckServiceNode>, List<CheckServiceNode>> sight) {
 
-    static Subject of(SubscribeRequest request, Permissions rights) {
+    static Subject of(SubscribeRequest request, Permissions permissions) {
         return new Subject(
                 new ListCheckServiceNodes(
                         Scope.ofPeer(request.peerName()), request.key(), request.topic() == Topics.CONNECT_HEALTH),
-                AclFilters.HEALTHY_INSTANCES.viewFor(rights.authorizer()));
+                AclFilters.HEALTHY_INSTANCES.viewFor(permissions.authorizer()));
     }
 }

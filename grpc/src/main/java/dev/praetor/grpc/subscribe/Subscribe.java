@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class Subscribe implements Method {
 
     /** The maximum length of a service, datacenter or peer name in a request, in characters. */
-    public static final int LONGEST_NAME = 1024;
+    public static final int MAX_NAME_LENGTH = 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.grpc-api.subscription");
 

@@ -48,19 +48,20 @@ record SubscribeRequest(
     /** Returns why a name in this request is too long, or {@code null} if none is. */
     @Nullable
     Status lengthError() {
-        if (key.length() > Subscribe.LONGEST_NAME) {
+        if (key.length() > Subscribe.MAX_NAME_LENGTH) {
             return tooLong("service", key);
         }
-        if (datacenter.length() > Subscribe.LONGEST_NAME) {
+        if (datacenter.length() > Subscribe.MAX_NAME_LENGTH) {
             return tooLong("datacenter", datacenter);
         }
-        return peerName.length() > Subscribe.LONGEST_NAME ? tooLong("peer", peerName) : null;
+        return peerName.length() > Subscribe.MAX_NAME_LENGTH ? tooLong("peer", peerName) : null;
     }
 
     private static Status tooLong(String kind, String name) {
         return new Status(
                 Code.INVALID_ARGUMENT,
-                kind + " name is too long: " + name.length() + " characters, the limit is " + Subscribe.LONGEST_NAME);
+                kind + " name is too long: " + name.length() + " characters, the limit is "
+                        + Subscribe.MAX_NAME_LENGTH);
     }
 
     /** Omits the token. */

@@ -92,7 +92,7 @@ final class ClientConnectionTest {
 
     private static byte[] framed(byte[] message) {
         return new MessageWriter()
-                .framed(message, (out, content) -> out.content(1, content))
+                .framed(message, (out, content) -> out.bytes(1, content))
                 .toByteArray();
     }
 

@@ -47,11 +47,11 @@ final class GrpcLimitsTest {
 
     private void start(GrpcLimits limits) throws IOException {
         Methods methods = new Methods.Builder()
-                .add(ECHO, (request, responder) -> responder.answer(MessageWriter.frame(request.message())))
+                .add(ECHO, (request, responder) -> responder.respond(MessageWriter.frame(request.message())))
                 .add(WATCH, (_, responder) -> responder.send(new byte[5]))
                 .add(SLOW, (_, responder) -> pending.add(responder))
                 .add(LARGE, (_, responder) -> responder.send(shared.clone()))
-                .add(SHARED, (_, responder) -> responder.answer(shared))
+                .add(SHARED, (_, responder) -> responder.respond(shared))
                 .build();
         server = new GrpcServer(methods, limits);
     }
@@ -83,7 +83,7 @@ final class GrpcLimitsTest {
     private void assertMemoryExceeded(Http2Headers trailers) {
         Status status = ResponseHeaders.status(trailers);
         assertThat(status.code()).isEqualTo(Code.RESOURCE_EXHAUSTED);
-        assertThat(status.text()).matches("gRPC memory limit exceeded: calls from 127.0.0.1 may hold \\d+ bytes.*");
+        assertThat(status.message()).matches("gRPC memory limit exceeded: calls from 127.0.0.1 may hold \\d+ bytes.*");
         assertThat(server.memoryInUse()).isLessThanOrEqualTo(MEMORY / 2);
     }
 

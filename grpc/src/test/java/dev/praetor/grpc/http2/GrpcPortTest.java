@@ -69,7 +69,7 @@ final class GrpcPortTest {
                 .add(
                         "test.Service/Large",
                         LARGE_LIMIT,
-                        (request, responder) -> responder.answer(framed(request.message())))
+                        (request, responder) -> responder.respond(framed(request.message())))
                 .addBidi(
                         "test.Service/LargeStream",
                         LARGE_LIMIT,

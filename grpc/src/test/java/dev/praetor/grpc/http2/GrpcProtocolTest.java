@@ -32,7 +32,7 @@ final class GrpcProtocolTest {
     @BeforeAll
     static void start() throws IOException {
         server = new GrpcServer(new Methods.Builder()
-                .add(ECHO, (request, responder) -> responder.answer(MessageWriter.frame(request.message())))
+                .add(ECHO, (request, responder) -> responder.respond(MessageWriter.frame(request.message())))
                 .add("test.Service/Watch", (_, responder) -> responder.send(new byte[5]))
                 .add(
                         "test.Service/Quote",

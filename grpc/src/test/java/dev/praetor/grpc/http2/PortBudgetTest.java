@@ -11,9 +11,9 @@ final class PortBudgetTest {
     @Test
     void oneAddressLeavesRoomForOthers() {
         assertThat(budget.connect("a", 3000)).isNull();
-        assertThat(budget.reserve("a", 1, true).text()).contains("calls from a may hold 3000 bytes");
+        assertThat(budget.reserve("a", 1, true).message()).contains("calls from a may hold 3000 bytes");
         assertThat(budget.connect("b", 3000)).isNull();
-        assertThat(budget.connect("c", 1).text()).contains("all calls may hold 6000 bytes");
+        assertThat(budget.connect("c", 1).message()).contains("all calls may hold 6000 bytes");
         budget.disconnect("a", 3000);
         assertThat(budget.connect("c", 1)).isNull();
     }

@@ -67,7 +67,7 @@ final class MessageWriterTest {
     @Test
     void omitsDefaultValues() {
         MessageWriter out = new MessageWriter();
-        out.text(1, "").number(2, 0).flag(3, false).content(4, new byte[0]);
+        out.string(1, "").number(2, 0).bool(3, false).bytes(4, new byte[0]);
         assertThat(out.toByteArray()).isEmpty();
         assertThat(out.message(1, "", (_, _) -> {}).toByteArray()).containsExactly(10, 0);
     }
@@ -87,11 +87,11 @@ final class MessageWriterTest {
         assertThat(in.next()).isEqualTo(1);
         assertThat(in.next()).isEqualTo(2);
         assertThat(in.next()).isEqualTo(3);
-        assertThat(in.text()).isEqualTo("ä");
+        assertThat(in.string()).isEqualTo("ä");
         assertThat(in.next()).isEqualTo(4);
         assertThat(in.number()).isEqualTo(-1);
         assertThat(in.next()).isEqualTo(5);
-        assertThat(in.flag()).isTrue();
+        assertThat(in.bool()).isTrue();
         assertThat(in.next()).isEqualTo(6);
         MessageReader inner = in.message();
         assertThat(inner.next()).isEqualTo(1);
@@ -139,6 +139,6 @@ final class MessageWriterTest {
     void rejectsWrongWireType() {
         MessageReader in = new MessageReader(new byte[] {8, 1});
         assertThat(in.next()).isEqualTo(1);
-        assertThatThrownBy(in::text).isInstanceOf(BadMessageException.class);
+        assertThatThrownBy(in::string).isInstanceOf(BadMessageException.class);
     }
 }

@@ -74,7 +74,7 @@ final class ReflectionTest {
         try (GrpcServer server = new GrpcServer(methods());
                 GrpcClient client = new GrpcClient(server.address())) {
             GrpcClient.Call call = client.openStream(METHOD);
-            call.send(request.text(3, "hashicorp/consul/dns.proto").toByteArray());
+            call.send(request.string(3, "hashicorp/consul/dns.proto").toByteArray());
             UnknownFieldSet response = UnknownFieldSet.parseFrom(call.message());
             assertThat(response.asMap()).containsOnlyKeys(2, 4);
             assertThat(response.getField(4).getLengthDelimitedList()).hasSize(1);

@@ -41,12 +41,12 @@ final class ChangeTest {
         SplittableRandom random = new SplittableRandom(SEED);
         List<CheckServiceNode> before = List.of();
         for (int round = 0; round < 5000; round++) {
-            Map<String, CheckServiceNode> there = new TreeMap<>();
+            Map<String, CheckServiceNode> present = new TreeMap<>();
             for (int count = random.nextInt(8); count > 0; count--) {
                 String id = Character.toString('a' + random.nextInt(8));
-                there.put(id, instance(id, random.nextInt(2)));
+                present.put(id, instance(id, random.nextInt(2)));
             }
-            List<CheckServiceNode> after = List.copyOf(there.values());
+            List<CheckServiceNode> after = List.copyOf(present.values());
             Map<String, CheckServiceNode> known = new TreeMap<>();
             before.forEach(each -> known.put(each.service().id(), each));
             for (Change change : Change.between(before, after)) {

@@ -42,7 +42,7 @@ record DecodedEvent(long index, List<String> what) {
         String instance = "";
         for (int field = health.next(); field != 0; field = health.next()) {
             if (field == 1) {
-                removed = health.flag();
+                removed = health.bool();
             } else {
                 instance = instance(health.message(), removed);
             }
@@ -61,9 +61,9 @@ record DecodedEvent(long index, List<String> what) {
             MessageReader of = instance.message();
             for (int field = of.next(); field != 0; field = of.next()) {
                 if (field == 2 && part == 1) {
-                    node = of.text();
+                    node = of.string();
                 } else if (field == 2) {
-                    id = of.text();
+                    id = of.string();
                 } else if (field == 7 && part == 2) {
                     port = of.number();
                 }

@@ -114,7 +114,7 @@ final class RecordedEventsTest {
                     Topics.validate(SubscribeRequest.read(messages.get(place).bytes()));
             Map<?, ?> trailers = messages.get(place + 1).body();
             assertThat(error).isNotNull();
-            assertThat(error.text()).isEqualTo(trailers.get("grpc-message"));
+            assertThat(error.message()).isEqualTo(trailers.get("grpc-message"));
             assertThat(error.code().number()).hasToString((String) trailers.get("grpc-status"));
         }
     }

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.SleepingTimers;
-import dev.praetor.grpc.ServerMethods;
 import dev.praetor.grpc.proto.MessageWriter;
+import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.grpc.support.GrpcClient;
 import dev.praetor.grpc.support.GrpcServer;
 import dev.praetor.grpc.support.GuardedNode;
@@ -116,10 +116,10 @@ final class SubscribeTest {
     private GrpcClient.Call follow(String service, String token, long index, String datacenter) {
         MessageWriter request = new MessageWriter()
                 .number(1, Topics.HEALTH)
-                .text(3, token)
+                .string(3, token)
                 .number(4, index)
-                .text(5, datacenter)
-                .message(10, service, (subject, name) -> subject.text(1, name));
+                .string(5, datacenter)
+                .message(10, service, (subject, name) -> subject.string(1, name));
         return client.call("subscribe.StateChangeSubscription/Subscribe", request.toByteArray());
     }
 
@@ -256,7 +256,7 @@ final class SubscribeTest {
 
     @Test
     void rejectsOverlongNames() {
-        String name = "x".repeat(Subscribe.LONGEST_NAME + 1);
+        String name = "x".repeat(Subscribe.MAX_NAME_LENGTH + 1);
         String limit = " name is too long: 1025 characters, the limit is 1024";
         assertFails(follow(name), Status.Code.INVALID_ARGUMENT, "service" + limit);
         assertFails(follow("web", ROOT, 0, name), Status.Code.INVALID_ARGUMENT, "datacenter" + limit);
@@ -267,13 +267,13 @@ final class SubscribeTest {
     void aPeersServiceHasNoLocalInstances() {
         MessageWriter named = new MessageWriter()
                 .number(1, Topics.HEALTH)
-                .text(3, ROOT)
-                .message(10, "web", (subject, name) -> subject.text(1, name).text(4, "other"));
+                .string(3, ROOT)
+                .message(10, "web", (subject, name) -> subject.string(1, name).string(4, "other"));
         MessageWriter legacy = new MessageWriter()
                 .number(1, Topics.HEALTH)
-                .text(2, "web")
-                .text(3, ROOT)
-                .text(8, "other");
+                .string(2, "web")
+                .string(3, ROOT)
+                .string(8, "other");
         for (MessageWriter request : List.of(named, legacy)) {
             assertThat(next(client.call(ServerMethods.SUBSCRIBE, request.toByteArray())))
                     .containsExactly("end of snapshot");

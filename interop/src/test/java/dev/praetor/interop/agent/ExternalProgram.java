@@ -36,7 +36,7 @@ public final class ExternalProgram {
 
     /** Runs a command that must succeed within three minutes, and returns its combined output. */
     public static String run(Path directory, Map<String, String> environment, String... command) {
-        return end(LIMIT, directory, environment, List.of(command)).succeeded();
+        return runToExit(LIMIT, directory, environment, List.of(command)).succeeded();
     }
 
     /**
@@ -55,7 +55,8 @@ public final class ExternalProgram {
     }
 
     /** Runs a command that must exit within the limit, with any status. */
-    public static Ended end(Duration limit, Path directory, Map<String, String> environment, List<String> command) {
+    public static Ended runToExit(
+            Duration limit, Path directory, Map<String, String> environment, List<String> command) {
         try {
             ProcessBuilder builder =
                     new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);

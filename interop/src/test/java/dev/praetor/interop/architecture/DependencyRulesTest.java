@@ -8,7 +8,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** Checks that modules depend only on lower layers and have no cycles. */
+/** Checks that modules depend only on lower layers, and that packages have no cycles. */
 @AnalyzeClasses(packages = "dev.praetor", importOptions = ImportOption.DoNotIncludeTests.class)
 final class DependencyRulesTest {
 
@@ -118,4 +118,11 @@ final class DependencyRulesTest {
     @ArchTest
     static final ArchRule modulesHaveNoCycles =
             slices().matching("dev.praetor.(*)..").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule packagesHaveNoCycles = slices().matching("dev.praetor.(**)")
+            .should()
+            .beFreeOfCycles()
+            // The client's factory method; see decisions.md.
+            .ignoreDependency("dev.praetor.client.PraetorClient", "dev.praetor.client.core.ClientBuilder");
 }

@@ -60,7 +60,7 @@ abstract class ClientContract {
     private PraetorClient client;
 
     /** Launches the agent under test with the given flags, without waiting for it to be ready. */
-    abstract TestAgent launch(Path folder, List<String> flags);
+    abstract TestAgent launch(Path directory, List<String> flags);
 
     @BeforeEach
     void start() {
@@ -95,7 +95,7 @@ abstract class ClientContract {
 
     @Test
     @DisplayName("A record written by put comes back equal by get")
-    void recordWrittenByPutComesBackEqualByGet() {
+    void recordRoundTripsThroughPutAndGet() {
         Key<Pool> key = Key.json("a//b \u00e4/pool", Pool.class);
         Pool pool = new Pool(8, Duration.ofSeconds(5));
         client.keys().put(key, pool);
@@ -106,7 +106,7 @@ abstract class ClientContract {
     }
 
     @Test
-    void checkAndSetTellsWhoWasFirst() {
+    void onlyTheFirstCheckAndSetSucceeds() {
         Key<Integer> visits = Key.json("visits", Integer.class);
         assertThat(client.keys().putIfAbsent(visits, 1)).isTrue();
         assertThat(client.keys().putIfAbsent(visits, 1)).isFalse();
@@ -155,22 +155,22 @@ abstract class ClientContract {
     @Test
     @DisplayName("A watch outlives an agent that was restarted with empty data")
     void watchOutlivesAnAgentRestartedWithEmptyData() throws InterruptedException {
-        BlockingQueue<Optional<String>> heard = new LinkedBlockingQueue<>();
+        BlockingQueue<Optional<String>> received = new LinkedBlockingQueue<>();
         client.keys().put("colour", "blue");
         try (Watch<Optional<String>> colour = client.keys().watch("colour")) {
-            colour.onChange(heard::add);
-            assertThat(heard.poll(60, TimeUnit.SECONDS)).contains("blue");
+            colour.onChange(received::add);
+            assertThat(received.poll(60, TimeUnit.SECONDS)).contains("blue");
             restartEmpty();
-            assertThat(heard.poll(60, TimeUnit.SECONDS)).isEmpty();
+            assertThat(received.poll(60, TimeUnit.SECONDS)).isEmpty();
             client.keys().put("colour", "red");
-            assertThat(heard.poll(60, TimeUnit.SECONDS)).contains("red");
+            assertThat(received.poll(60, TimeUnit.SECONDS)).contains("red");
             assertThat(colour.silence()).isZero();
         }
     }
 
     @Test
     @DisplayName("The catalog lacks the instance after the block; without an address it has its agent's")
-    void catalogLacksTheInstanceAfterTheBlock() {
+    void closingDeregistersTheInstance() {
         try (Registration registered = client.services()
                 .register(Service.named("worker").port(80).tag("v2").meta("a", "b"))) {
             assertThat(client.services().instances("worker"))
@@ -200,7 +200,7 @@ abstract class ClientContract {
 
     @Test
     @DisplayName("register and bind return while there is no agent, and take effect when it is there")
-    void registerAndBindTakeEffectWhenTheAgentIsThere() {
+    void registerAndBindTakeEffectOnceTheAgentStarts() {
         agent.kill();
         PraetorClient early = PraetorClient.builder()
                 .addresses(agent.url())
@@ -298,7 +298,7 @@ abstract class ClientContract {
 
     @Test
     @DisplayName("The fence rises with each holder, and a write under a lost lock is refused by the server")
-    void fenceRisesAndAWriteUnderALostLockIsRefused() {
+    void fenceIncreasesAndALostLockRejectsWrites() {
         HeldLock first = client.locks().acquire("job");
         assertThat(client.locks().tryAcquire("job", Duration.ZERO)).isEmpty();
         client.transaction().under(first).put("job/last", "one").commit();
@@ -316,7 +316,7 @@ abstract class ClientContract {
     }
 
     @Test
-    void nextCandidateLeadsWhenTheLeaderEnds() throws Exception {
+    void nextCandidateLeadsWhenTheLeaderStops() throws Exception {
         BlockingQueue<String> leaders = new LinkedBlockingQueue<>();
         AutoCloseable one = client.locks().lead("leader", lock -> lead("one", leaders));
         assertThat(leaders.poll(60, TimeUnit.SECONDS)).isEqualTo("one");

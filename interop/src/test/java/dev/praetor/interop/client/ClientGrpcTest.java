@@ -98,8 +98,8 @@ final class ClientGrpcTest {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThatExceptionOfType(StatusRuntimeException.class)
                         .isThrownBy(() -> GrpcEcho.who(channel))
-                        .satisfies(refusal ->
-                                assertThat(refusal.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE))
+                        .satisfies(rejection ->
+                                assertThat(rejection.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE))
                         .withMessageContaining(message));
     }
 
@@ -148,7 +148,7 @@ final class ClientGrpcTest {
     }
 
     @Test
-    void callsFailWhileNoAgentAnswersAndWorkWhenOneDoes() throws IOException {
+    void callsFailUntilAnAgentResponds() throws IOException {
         int port = agent.httpPort();
         agent.kill();
         open("praetor:///orders");
@@ -160,7 +160,7 @@ final class ClientGrpcTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"praetor:orders", "praetor:///", "praetor:///orders/7"})
-    void targetThatNamesNoServiceIsRefusedWithTheWordsToUse(String target) {
+    void rejectsATargetWithoutAService(String target) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> open(target))
                 .withMessageContaining("praetor:///orders")

@@ -81,11 +81,11 @@ final class ClientProcessTest {
 
     /** Repeats a blocking query until the result is empty. Fails if a query times out without a change. */
     private static void awaitEmpty(String path, String wait) {
-        HttpResponse<String> answer = agent.get(path);
-        while (!answer.body().equals("[]")) {
-            String index = answer.headers().firstValue("X-Consul-Index").orElseThrow();
-            answer = agent.get(path + "&wait=" + wait + "&index=" + index);
-            assertThat(answer.headers().firstValue("X-Consul-Index"))
+        HttpResponse<String> response = agent.get(path);
+        while (!response.body().equals("[]")) {
+            String index = response.headers().firstValue("X-Consul-Index").orElseThrow();
+            response = agent.get(path + "&wait=" + wait + "&index=" + index);
+            assertThat(response.headers().firstValue("X-Consul-Index"))
                     .as(path + " has not changed within " + wait)
                     .isNotEqualTo(Optional.of(index));
         }

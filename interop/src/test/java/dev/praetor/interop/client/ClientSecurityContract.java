@@ -227,12 +227,12 @@ abstract class ClientSecurityContract extends SecuredAgentContract {
         Path both = Files.writeString(
                 directory.resolve("both.pem"),
                 Files.readString(agent.key()) + "a comment\n" + Files.readString(agent.certificate()));
-        Path authorities = Files.createDirectory(directory.resolve("authorities"));
-        Files.copy(agent.ca(), authorities.resolve("ca.pem"));
+        Path cas = Files.createDirectory(directory.resolve("authorities"));
+        Files.copy(agent.ca(), cas.resolve("ca.pem"));
 
         assertConnects();
         assertConnects("CONSUL_CLIENT_CERT", both.toString(), "CONSUL_CLIENT_KEY", both.toString());
-        assertConnects("CONSUL_CACERT", "", "CONSUL_CAPATH", authorities.toString());
+        assertConnects("CONSUL_CACERT", "", "CONSUL_CAPATH", cas.toString());
         assertConnects("CONSUL_TLS_SERVER_NAME", "server.dc1.consul:8501");
         assertConnects("CONSUL_CACERT", "", "CONSUL_HTTP_SSL_VERIFY", "false");
         Path otherKey = agent.ca().resolveSibling("consul-agent-ca-key.pem");

@@ -86,7 +86,7 @@ final class ClientSnippetsTest {
     private record Example(String name, String code, boolean begins) {}
 
     @Test
-    void allCompileAndThoseThatAClassBeginsWithRun() throws IOException, InterruptedException, URISyntaxException {
+    void examplesCompileAndRun() throws IOException, InterruptedException, URISyntaxException {
         List<Example> examples = examples();
         List<String> first =
                 examples.stream().filter(Example::begins).map(Example::name).toList();

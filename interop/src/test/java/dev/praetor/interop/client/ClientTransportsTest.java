@@ -42,7 +42,7 @@ final class ClientTransportsTest {
     }
 
     @Test
-    void httpsWithTheCertificatesThatTheProgramMakes() throws IOException, InterruptedException {
+    void httpsWithCertificatesFromTheCli() throws IOException, InterruptedException {
         praetor("tls", "ca", "create");
         praetor(
                 "tls",

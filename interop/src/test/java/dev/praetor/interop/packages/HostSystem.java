@@ -108,6 +108,6 @@ final class HostSystem {
     }
 
     private static ExternalProgram.Ended end(Path directory, Stream<String> command) {
-        return ExternalProgram.end(LIMIT, directory, Map.of(), command.toList());
+        return ExternalProgram.runToExit(LIMIT, directory, Map.of(), command.toList());
     }
 }

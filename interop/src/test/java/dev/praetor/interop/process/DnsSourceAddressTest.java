@@ -37,7 +37,7 @@ final class DnsSourceAddressTest {
     private Path directory;
 
     private ExternalProgram.Ended inOwnNetwork(String script) {
-        return ExternalProgram.end(
+        return ExternalProgram.runToExit(
                 Duration.ofMinutes(3),
                 directory,
                 Map.of(),

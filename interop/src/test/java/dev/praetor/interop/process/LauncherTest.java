@@ -164,6 +164,6 @@ final class LauncherTest {
     }
 
     private ExternalProgram.Ended shell(String command, String argument) {
-        return ExternalProgram.end(LIMIT, directory, Map.of(), List.of("sh", "-c", command, argument));
+        return ExternalProgram.runToExit(LIMIT, directory, Map.of(), List.of("sh", "-c", command, argument));
     }
 }

@@ -35,8 +35,8 @@ record Release(String name, String executable) {
     static Release previous(Path workingDirectory) {
         String commit = System.getProperty("praetor.upgrade.from", PREVIOUS);
         Path script = Executable.root().resolve("interop/upgrade/build-release");
-        ExternalProgram.Ended build =
-                ExternalProgram.end(BUILD_TIMEOUT, workingDirectory, Map.of(), List.of(script.toString(), commit));
+        ExternalProgram.Ended build = ExternalProgram.runToExit(
+                BUILD_TIMEOUT, workingDirectory, Map.of(), List.of(script.toString(), commit));
         if (!Prerequisites.isCi()) {
             Prerequisites.assume(build.status() != NO_HISTORY, build.printed().strip());
         }

@@ -114,31 +114,33 @@ final class XdsTest {
                         .message(
                                 1,
                                 "",
-                                (out, _) -> out.text(1, service + "-sidecar-proxy")
+                                (out, _) -> out.string(1, service + "-sidecar-proxy")
                                         .message(
                                                 3,
                                                 "",
                                                 (struct, _) -> struct.message(
                                                         1,
                                                         "",
-                                                        (entry, _) -> entry.text(1, "node_name")
+                                                        (entry, _) -> entry.string(1, "node_name")
                                                                 .message(
-                                                                        2, node, (value, name) -> value.text(3, name))))
-                                        .content(1000, new byte[50_000]))
-                        .text(2, type));
+                                                                        2,
+                                                                        node,
+                                                                        (value, name) -> value.string(3, name))))
+                                        .bytes(1000, new byte[50_000]))
+                        .string(2, type));
     }
 
     /** Acknowledges or rejects the next listener response, and returns its bytes as text. */
     private static String nextListeners(RawCall call, @Nullable String error) throws InterruptedException {
         byte[] response = call.next();
-        MessageWriter reply = new MessageWriter().text(2, LISTENER);
+        MessageWriter reply = new MessageWriter().string(2, LISTENER);
         MessageReader in = new MessageReader(response);
         for (int field = in.next(); field != 0; field = in.next()) {
             if (field == 5) {
-                reply.text(6, in.text());
+                reply.string(6, in.string());
             }
         }
-        call.send(error == null ? reply : reply.message(7, error, (status, text) -> status.text(2, text)));
+        call.send(error == null ? reply : reply.message(7, error, (status, text) -> status.string(2, text)));
         return new String(response, ISO_8859_1);
     }
 
@@ -214,7 +216,7 @@ final class XdsTest {
                 .message(
                         1,
                         "",
-                        (node, _) -> node.text(6, "envoy")
+                        (node, _) -> node.string(6, "envoy")
                                 .message(
                                         8,
                                         "",
@@ -223,7 +225,7 @@ final class XdsTest {
                                                 "",
                                                 (version, _) ->
                                                         version.number(1, 1).number(2, 30))))
-                .text(2, CLUSTER);
+                .string(2, CLUSTER);
         assertThat(new RawCall(channel, ADS + "DeltaAggregatedResources", ROOT)
                         .send(old)
                         .end())
@@ -232,7 +234,7 @@ final class XdsTest {
 
     private RawCall bootstrapParams(String node, String proxyId, String token) {
         return new RawCall(channel, DATAPLANE + "GetEnvoyBootstrapParams", token)
-                .send(new MessageWriter().text(2, node).text(6, proxyId))
+                .send(new MessageWriter().string(2, node).string(6, proxyId))
                 .finish();
     }
 
@@ -244,7 +246,7 @@ final class XdsTest {
         MessageReader in = new MessageReader(
                 bootstrapParams("remote", "dp-sidecar-proxy", tokenFor("dp")).next());
         for (int field = in.next(); field != 0; field = in.next()) {
-            fields.put(field, in.text());
+            fields.put(field, in.string());
         }
         assertThat(fields.remove(6)).contains("own_value", "http2");
         assertThat(fields).isEqualTo(Map.of(2, "dp", 3, "default", 4, "default", 5, "dc1", 8, "remote", 10, "dp"));

@@ -273,7 +273,7 @@ final class AdsStream implements ProxyFeed.Listener {
     private void end(Status error) {
         log.atWarn()
                 .addKeyValue("service_id", proxyId())
-                .addKeyValue("error", error.text())
+                .addKeyValue("error", error.message())
                 .log("closing xDS stream");
         close();
         responder.end(error);

@@ -48,11 +48,11 @@ record DeltaRequest(
         for (int field = in.next(); field != 0; field = in.next()) {
             switch (field) {
                 case 1 -> node = withNode ? EnvoyNode.read(in.message()) : null;
-                case 2 -> typeUrl = in.text();
-                case 3 -> subscribe.add(in.text());
-                case 4 -> unsubscribe.add(in.text());
+                case 2 -> typeUrl = in.string();
+                case 3 -> subscribe.add(in.string());
+                case 4 -> unsubscribe.add(in.string());
                 case 5 -> readVersion(in.message(), versions);
-                case 6 -> nonce = in.text();
+                case 6 -> nonce = in.string();
                 case 7 -> error = EnvoyNode.textField(in.message(), 2);
                 default -> {}
             }
@@ -69,9 +69,9 @@ record DeltaRequest(
         String version = "";
         for (int field = entry.next(); field != 0; field = entry.next()) {
             if (field == 1) {
-                name = entry.text();
+                name = entry.string();
             } else if (field == 2) {
-                version = entry.text();
+                version = entry.string();
             }
         }
         versions.put(name, version);

@@ -16,19 +16,19 @@ record DeltaResponse(ResourceType type, List<Resource> resources, List<String> r
 
     private void write(MessageWriter out) {
         resources.forEach(resource -> out.message(2, resource, DeltaResponse::writeResource));
-        out.text(4, type.typeUrl()).text(5, nonce);
+        out.string(4, type.typeUrl()).string(5, nonce);
         removed.forEach(name -> out.oneOf(6, name));
     }
 
     private static void writeResource(MessageWriter out, Resource resource) {
-        out.text(1, resource.version())
+        out.string(1, resource.version())
                 .message(2, resource, DeltaResponse::writeAny)
-                .text(3, resource.name());
+                .string(3, resource.name());
     }
 
     private static void writeAny(MessageWriter out, Resource resource) {
         ByteBuffer value = ByteBuffer.allocate(resource.size());
         resource.parts().forEach(part -> value.put(part.buffer()));
-        out.text(1, resource.type().typeUrl()).content(2, value.array());
+        out.string(1, resource.type().typeUrl()).bytes(2, value.array());
     }
 }

@@ -38,9 +38,9 @@ record EnvoyNode(String id, String nodeName, @Nullable Version version) {
         Version version = null;
         for (int field = in.next(); field != 0; field = in.next()) {
             switch (field) {
-                case 1 -> id = in.text();
+                case 1 -> id = in.string();
                 case 3 -> nodeName = nodeName(in.message());
-                case 6 -> userAgent = in.text();
+                case 6 -> userAgent = in.string();
                 case 8 -> version = buildVersion(in.message());
                 default -> {}
             }
@@ -60,7 +60,7 @@ record EnvoyNode(String id, String nodeName, @Nullable Version version) {
                 String value = "";
                 for (int part = entry.next(); part != 0; part = entry.next()) {
                     if (part == 1) {
-                        key = entry.text();
+                        key = entry.string();
                     } else if (part == 2) {
                         value = textField(entry.message(), 3);
                     }
@@ -76,7 +76,7 @@ record EnvoyNode(String id, String nodeName, @Nullable Version version) {
         String value = "";
         for (int field = message.next(); field != 0; field = message.next()) {
             if (field == number) {
-                value = message.text();
+                value = message.string();
             }
         }
         return value;

@@ -59,7 +59,7 @@ public record DataplaneService(
             if (granted != Permissions.UNLIMITED && !granted.hasToken()) {
                 responder.end(NO_TOKEN);
             } else {
-                responder.answer(DataplaneProto.FEATURES_RESPONSE.frame(FEATURES));
+                responder.respond(DataplaneProto.FEATURES_RESPONSE.frame(FEATURES));
             }
         });
     }
@@ -92,7 +92,7 @@ public record DataplaneService(
         granted.require(Resource.SERVICE, Access.READ, instance.service().service());
         NodeService proxy = CentralConfig.apply(ConfigTables.lookup(snapshot), instance.service());
         String identity = Registration.identityOf(proxy);
-        responder.answer(DataplaneProto.BOOTSTRAP_RESPONSE.frame(new BootstrapResponse(
+        responder.respond(DataplaneProto.BOOTSTRAP_RESPONSE.frame(new BootstrapResponse(
                 identity,
                 "default",
                 "default",

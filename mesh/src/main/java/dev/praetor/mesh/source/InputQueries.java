@@ -75,12 +75,12 @@ record InputQueries(Environment agent) {
             Function<QueryOptions, Q> request,
             Function<R, QueryMeta> meta,
             Function<R, T> reduce,
-            int patience) {
+            int timeout) {
         return new InputQuery<>(
                 options -> call(method, request.apply(options)),
                 response -> meta.apply(response).index(),
                 response -> Result.of(reduce.apply(response)),
-                patience);
+                timeout);
     }
 
     private <Q, R> Reply<R> call(Method<Q, R> method, Q request) {

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param index extracts the index to block on; {@code null} for a query that has to be polled
  * @param reduce drops everything that proxies do not use
- * @param patience how many failures count as loading before the rest of the configuration is sent without the input
+ * @param timeout how many failures count as loading before the rest of the configuration is sent without the input
  */
 record InputQuery<R, T>(
         Function<QueryOptions, Reply<R>> send,
         @Nullable ToLongFunction<R> index,
         Function<R, Result<T>> reduce,
-        int patience) {}
+        int timeout) {}

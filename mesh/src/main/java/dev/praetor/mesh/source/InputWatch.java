@@ -160,7 +160,7 @@ final class InputWatch<R, T> implements Watch {
         // Otherwise the index is kept, so that a lagging server cannot take the value back in time.
         if (denied || !(latest instanceof Result.Available<T>)) {
             index = 0;
-            latest = denied || failures > query.patience()
+            latest = denied || failures > query.timeout()
                     ? Result.failed("failed to read the " + key.describe() + ": " + error)
                     : Result.waitingFor(new Retrying(key, error));
             sink.accept(latest);

@@ -31,10 +31,10 @@ public interface Locks {
      * Acquires a lock if it becomes available within the given time.
      *
      * @param key the key that identifies the lock
-     * @param patience the maximum time to wait; zero to try once
+     * @param timeout the maximum time to wait; zero to try once
      * @return the lock, or empty if the wait timed out
      */
-    Optional<HeldLock> tryAcquire(String key, Duration patience);
+    Optional<HeldLock> tryAcquire(String key, Duration timeout);
 
     /**
      * Takes part in a leader election until the result is closed. The task runs on its own thread while this client is

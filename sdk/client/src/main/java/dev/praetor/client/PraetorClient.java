@@ -302,20 +302,20 @@ public interface PraetorClient extends AutoCloseable {
         /**
          * Sets the trusted CAs for {@code https} addresses. The client presents no certificate.
          *
-         * @param authorities a PEM file with the CA certificates
+         * @param cas a PEM file with the CA certificates
          * @return this builder
          */
-        Builder tls(Path authorities);
+        Builder tls(Path cas);
 
         /**
          * Sets the trusted CAs and the client certificate for {@code https} addresses (mutual TLS).
          *
-         * @param authorities a PEM file with the CA certificates
+         * @param cas a PEM file with the CA certificates
          * @param certificate a PEM file with the client certificate and any intermediate certificates
          * @param key a PEM file with the unencrypted private key
          * @return this builder
          */
-        Builder tls(Path authorities, Path certificate, Path key);
+        Builder tls(Path cas, Path certificate, Path key);
 
         /**
          * Sets the name that the agent's certificate must contain. The default is the host of its address. Cannot be

@@ -241,7 +241,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
         ServerStats newest = statsAtPollStart == null ? local : statsAtPollStart;
         HealthAssessment assessment = new HealthAssessment(
                 config(),
-                consensus.timeSinceLeaderContact(),
+                consensus.heartbeatInterval(),
                 servers,
                 members,
                 leadership.leaderId(),

@@ -2,6 +2,7 @@ package dev.praetor.server.feature;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.reply.SerialOperations;
 import dev.praetor.base.time.Clock;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;

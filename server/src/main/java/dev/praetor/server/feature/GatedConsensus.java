@@ -100,8 +100,8 @@ record GatedConsensus(Consensus raft, FeatureGate gate) implements Consensus {
     }
 
     @Override
-    public void snapshotWhen(Duration interval, long threshold) {
-        raft.snapshotWhen(interval, threshold);
+    public void configureSnapshots(Duration interval, long threshold) {
+        raft.configureSnapshots(interval, threshold);
     }
 
     @Override
@@ -110,8 +110,8 @@ record GatedConsensus(Consensus raft, FeatureGate gate) implements Consensus {
     }
 
     @Override
-    public Duration timeSinceLeaderContact() {
-        return raft.timeSinceLeaderContact();
+    public Duration heartbeatInterval() {
+        return raft.heartbeatInterval();
     }
 
     @Override

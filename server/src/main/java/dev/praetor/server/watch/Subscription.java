@@ -306,7 +306,7 @@ final class Subscription<T> {
             if (waiter.consistent()) {
                 consistent.add(waiter);
             } else {
-                engine.response(waiter);
+                engine.respond(waiter);
             }
         }
         if (!consistent.isEmpty()) {

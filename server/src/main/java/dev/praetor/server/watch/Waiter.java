@@ -88,7 +88,7 @@ final class Waiter<V, R> {
     }
 
     /** Responds with the view's current result. Called with no lock held. */
-    void response() {
+    void respond() {
         stop();
         RpcResponse<R> response;
         try {

@@ -221,13 +221,13 @@ public final class Watches implements CommitListener {
             switch (subscription.park(waiter)) {
                 case PARKED -> {
                     if (isDue(waiter, subscription) && subscription.unpark(waiter)) {
-                        waiter.response();
+                        waiter.respond();
                     }
                     return waiter.reply();
                 }
                 case EXPIRED -> {
                     keepIdle(view);
-                    waiter.response();
+                    waiter.respond();
                     return waiter.reply();
                 }
                 case VIEW_CLOSED -> waiter.stop();
@@ -330,7 +330,7 @@ public final class Watches implements CommitListener {
             if (waiter.consistent()) {
                 confirm(List.of(waiter));
             } else {
-                response(waiter);
+                respond(waiter);
             }
         });
     }
@@ -342,14 +342,14 @@ public final class Watches implements CommitListener {
                 waiters.forEach(waiter -> waiter.fail(cause));
                 return;
             }
-            waiters.forEach(this::response);
+            waiters.forEach(this::respond);
         });
     }
 
     /** Responds to one waiter. An exception from its consumer must not affect the other waiters. */
-    void response(Waiter<?, ?> waiter) {
+    void respond(Waiter<?, ?> waiter) {
         try {
-            waiter.response();
+            waiter.respond();
         } catch (RuntimeException failure) {
             Tasks.failed("watches", failure);
         }

@@ -79,7 +79,7 @@ final class DelayedResponsesTest {
     void reportsCatalogReadFailures() throws Exception {
         try (TestDns dns = TestDns.with("{}", clock)) {
             dns.catalog.fail(true);
-            Message answer = dns.askUdp("alpha.node.consul", Type.A);
+            Message answer = dns.queryUdp("alpha.node.consul", Type.A);
             assertThat(answer.getRcode()).isEqualTo(Rcode.SERVFAIL);
             assertThat(TestDns.records(answer, Section.AUTHORITY)).isEmpty();
         }

@@ -65,7 +65,7 @@ final class DnsSocketsTest {
     }
 
     private static void assertAnswers(TestDns dns) throws IOException {
-        assertThat(TestDns.answers(dns.askUdp("alpha.node.consul", Type.A))).hasSize(1);
+        assertThat(TestDns.answers(dns.queryUdp("alpha.node.consul", Type.A))).hasSize(1);
         assertThat(TestDns.answers(dns.call("alpha.node.consul", Type.A))).hasSize(1);
     }
 

@@ -52,7 +52,7 @@ final class EmptyNonTerminalsTest {
             })
     void existsWithoutRecords(String name) throws Exception {
         for (int type : new int[] {Type.A, Type.AAAA, Type.TXT}) {
-            Message answer = dns.askUdp(name, type);
+            Message answer = dns.queryUdp(name, type);
             assertThat(answer.getRcode()).as(name).isEqualTo(Rcode.NOERROR);
             assertThat(TestDns.answers(answer)).isEmpty();
             assertThat(TestDns.records(answer, Section.AUTHORITY))
@@ -75,7 +75,7 @@ final class EmptyNonTerminalsTest {
                 "x.y.z.consul"
             })
     void doesNotExist(String name) throws Exception {
-        assertThat(dns.askUdp(name, Type.A).getRcode()).as(name).isEqualTo(Rcode.NXDOMAIN);
+        assertThat(dns.queryUdp(name, Type.A).getRcode()).as(name).isEqualTo(Rcode.NXDOMAIN);
     }
 
     @Test
@@ -94,16 +94,16 @@ final class EmptyNonTerminalsTest {
     @Test
     void aaaaQueryReturnsOnlyIpv6Addresses() throws Exception {
         dns.catalog.add("alias", dns.catalog.node("n1", "10.1.0.3"), "n1.node.consul", 81);
-        assertThat(TestDns.answers(dns.askUdp("alias.service.consul", Type.A)))
+        assertThat(TestDns.answers(dns.queryUdp("alias.service.consul", Type.A)))
                 .containsExactly("alias.service.consul. 0 CNAME n1.node.consul.", "n1.node.consul. 0 A 10.1.0.3");
-        assertThat(TestDns.answers(dns.askUdp("alias.service.consul", Type.AAAA)))
+        assertThat(TestDns.answers(dns.queryUdp("alias.service.consul", Type.AAAA)))
                 .containsExactly("alias.service.consul. 0 CNAME n1.node.consul.");
     }
 
     @Test
     void resolvesANewNodeImmediately() throws Exception {
-        assertThat(dns.askUdp("org.node.consul", Type.A).getRcode()).isEqualTo(Rcode.NXDOMAIN);
+        assertThat(dns.queryUdp("org.node.consul", Type.A).getRcode()).isEqualTo(Rcode.NXDOMAIN);
         dns.catalog.node("mail.org", "10.1.0.2");
-        assertThat(dns.askUdp("org.node.consul", Type.A).getRcode()).isEqualTo(Rcode.NOERROR);
+        assertThat(dns.queryUdp("org.node.consul", Type.A).getRcode()).isEqualTo(Rcode.NOERROR);
     }
 }

@@ -80,7 +80,7 @@ final class RecursorsTest {
                     FakeRecursor second = new FakeRecursor(FakeRecursor.address("192.0.2.2"));
                     FakeRecursor third = new FakeRecursor(FakeRecursor.address("192.0.2.3"));
                     TestDns dns = TestDns.with(config("", first, second, third))) {
-                assertThat(TestDns.answers(dns.askUdp("www.example.org", Type.A)))
+                assertThat(TestDns.answers(dns.queryUdp("www.example.org", Type.A)))
                         .containsExactly("www.example.org. 77 A 192.0.2.2");
                 assertThat(first.queries).hasSize(1);
                 assertThat(third.queries).isEmpty();
@@ -93,7 +93,7 @@ final class RecursorsTest {
         try (FakeRecursor first = new FakeRecursor(FakeRecursor.code(Rcode.NXDOMAIN));
                 FakeRecursor second = new FakeRecursor(FakeRecursor.address("192.0.2.2"));
                 TestDns dns = TestDns.with(config("", first, second))) {
-            assertThat(dns.askUdp("www.example.org", Type.A).getRcode()).isEqualTo(Rcode.NXDOMAIN);
+            assertThat(dns.queryUdp("www.example.org", Type.A).getRcode()).isEqualTo(Rcode.NXDOMAIN);
             assertThat(second.queries).isEmpty();
         }
     }
@@ -103,7 +103,7 @@ final class RecursorsTest {
         try (FakeRecursor silent = new FakeRecursor(FakeRecursor.silence());
                 FakeRecursor second = new FakeRecursor(FakeRecursor.address("192.0.2.2"));
                 TestDns dns = TestDns.with(config("\"recursor_timeout\":\"100ms\"", silent, second))) {
-            assertThat(TestDns.answers(dns.askUdp("www.example.org", Type.A))).hasSize(1);
+            assertThat(TestDns.answers(dns.queryUdp("www.example.org", Type.A))).hasSize(1);
             assertThat(TestDns.answers(dns.call("www.example.org", Type.A))).hasSize(1);
         }
     }
@@ -143,7 +143,7 @@ final class RecursorsTest {
     private static Set<String> answersOf(TestDns dns, int times) throws IOException {
         Set<String> answers = new HashSet<>();
         for (int i = 0; i < times; i++) {
-            Message answer = dns.askUdp("www.example.org", Type.A);
+            Message answer = dns.queryUdp("www.example.org", Type.A);
             answers.add(answer.getSection(Section.ANSWER).getFirst().rdataToString());
         }
         return answers;
@@ -188,7 +188,7 @@ final class RecursorsTest {
                 .toWire());
         try (FakeRecursor recursor = new FakeRecursor(behavior);
                 TestDns dns = TestDns.with(config("", recursor))) {
-            Message cut = dns.askUdp("www.example.org", Type.A);
+            Message cut = dns.queryUdp("www.example.org", Type.A);
             assertThat(cut.getHeader().getFlag(Flags.TC)).isTrue();
             assertThat(cut.getSection(Section.ANSWER)).isEmpty();
             assertThat(dns.call("www.example.org", Type.A).getSection(Section.ANSWER))
@@ -230,9 +230,9 @@ final class RecursorsTest {
         try (FakeRecursor recursor = new FakeRecursor(behavior);
                 TestDns dns = TestDns.with(config("", recursor))) {
             dns.catalog.node("alpha", "10.1.0.1");
-            assertThat(TestDns.answers(dns.askUdp("1.0.1.10.in-addr.arpa", Type.PTR)))
+            assertThat(TestDns.answers(dns.queryUdp("1.0.1.10.in-addr.arpa", Type.PTR)))
                     .containsExactly("1.0.1.10.in-addr.arpa. 0 PTR alpha.node.dc1.consul.");
-            assertThat(TestDns.answers(dns.askUdp("9.0.1.10.in-addr.arpa", Type.PTR)))
+            assertThat(TestDns.answers(dns.queryUdp("9.0.1.10.in-addr.arpa", Type.PTR)))
                     .containsExactly("9.0.1.10.in-addr.arpa. 77 PTR host.example.org.");
             assertThat(recursor.queries).hasSize(1);
         }

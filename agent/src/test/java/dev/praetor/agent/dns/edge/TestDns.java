@@ -86,7 +86,7 @@ final class TestDns implements AutoCloseable {
     }
 
     /** Sends a query over UDP. */
-    Message askUdp(String name, int type) throws IOException {
+    Message queryUdp(String name, int type) throws IOException {
         return new Message(client.overUdp(query(name, type).toWire()));
     }
 

@@ -19,13 +19,13 @@ final class UnusualResponsesTest {
     void zeroUdpLimitDropsAllAnswersExceptPtr() throws Exception {
         try (TestDns dns = TestDns.with("{\"dns_config\":{\"udp_answer_limit\":0,\"enable_truncate\":true}}")) {
             dns.catalog.node("alpha", "10.1.0.1");
-            Message answer = dns.askUdp("alpha.node.consul", Type.A);
+            Message answer = dns.queryUdp("alpha.node.consul", Type.A);
             assertThat(answer.getRcode()).isEqualTo(Rcode.NOERROR);
             assertThat(answer.getSection(Section.ANSWER)).isEmpty();
             assertThat(answer.getHeader().getFlag(Flags.TC)).isTrue();
             assertThat(dns.call("alpha.node.consul", Type.A).getSection(Section.ANSWER))
                     .hasSize(1);
-            assertThat(dns.askUdp("1.0.1.10.in-addr.arpa", Type.PTR).getSection(Section.ANSWER))
+            assertThat(dns.queryUdp("1.0.1.10.in-addr.arpa", Type.PTR).getSection(Section.ANSWER))
                     .hasSize(1);
         }
     }
@@ -45,7 +45,7 @@ final class UnusualResponsesTest {
             dns.catalog.add("web", node, "", 82);
             Message whole = dns.call("web.service.consul", Type.SRV);
             assertThat(whole.getSection(Section.ADDITIONAL)).hasSize(6);
-            Message cut = dns.askUdp("web.service.consul", Type.SRV);
+            Message cut = dns.queryUdp("web.service.consul", Type.SRV);
             assertThat(cut.getSection(Section.ANSWER)).hasSize(3);
             assertThat(TestDns.records(cut, Section.ADDITIONAL)).containsExactly("alpha.node.dc1.consul. 0 A 10.1.0.1");
         }

@@ -23,7 +23,7 @@ class AclSetupCommandsTest {
 
     @Test
     void bootstrapsWithAProvidedSecret() {
-        agent.response("PUT /v1/acl/bootstrap", "{\"SecretID\":\"s\"}");
+        agent.respond("PUT /v1/acl/bootstrap", "{\"SecretID\":\"s\"}");
         Run run = Run.withInput(agent.address(), " abc\r\n", "acl", "bootstrap", "-");
         assertThat(run.out()).contains("\nSecretID:         s\n");
         assertThat(agent.lastRequest()).isEqualTo("PUT /v1/acl/bootstrap {\"BootstrapSecret\":\"abc\"}");
@@ -42,7 +42,7 @@ class AclSetupCommandsTest {
 
     @Test
     void setsAgentTokens() {
-        agent.response("PUT /v1/agent/token/agent_recovery", "");
+        agent.respond("PUT /v1/agent/token/agent_recovery", "");
         assertThat(agent.run("acl", "set-agent-token", "recovery", "secret"))
                 .isEqualTo(new Ended(0, "ACL token \"recovery\" set successfully\n", ""));
         assertThat(agent.lastRequest()).isEqualTo("PUT /v1/agent/token/agent_recovery {\"Token\":\"secret\"}");
@@ -57,10 +57,10 @@ class AclSetupCommandsTest {
 
     @Test
     void listsAndReadsTemplatedPolicies() {
-        agent.response(
+        agent.respond(
                 "GET /v1/acl/templated-policies",
                 "{\"builtin/service\":{\"Template\":\"t\"},\"builtin/dns\":{\"TemplateName\":\"builtin/dns\"}}");
-        agent.response(
+        agent.respond(
                 "GET /v1/acl/templated-policy/name/builtin/service",
                 "{\"TemplateName\":\"builtin/service\",\"Description\":\"d\",\"Schema\":\"{}\",\"Template\":\"\\nt\"}");
         assertThat(agent.run("acl", "templated-policy", "list").out()).isEqualTo("builtin/dns\nbuiltin/service\n\n");
@@ -87,7 +87,7 @@ class AclSetupCommandsTest {
 
     @Test
     void previewsATemplatedPolicy() {
-        agent.response("POST /v1/acl/templated-policy/preview/builtin/service", "{\"Rules\":\"r\"}");
+        agent.respond("POST /v1/acl/templated-policy/preview/builtin/service", "{\"Rules\":\"r\"}");
         assertThat(agent.run("acl", "templated-policy", "preview", "-name=builtin/service", "-var=name:web")
                         .out())
                 .endsWith("\nRules:\nr\n");

@@ -24,16 +24,16 @@ class AuthMethodCommandsTest {
             {"Name":"k","Type":"kubernetes","DisplayName":"K","MaxTokenTTL":"10m0s","Config":{"Host":"h","CACert":"c"},
              "CreateIndex":3,"ModifyIndex":4}\
             """;
-        agent.response("GET /v1/acl/auth-method/k", method);
-        agent.response("PUT /v1/acl/auth-method/k", method);
-        agent.response("PUT /v1/acl/auth-method", method);
-        agent.response("GET /v1/acl/auth-methods", "[" + method + "]");
+        agent.respond("GET /v1/acl/auth-method/k", method);
+        agent.respond("PUT /v1/acl/auth-method/k", method);
+        agent.respond("PUT /v1/acl/auth-method", method);
+        agent.respond("GET /v1/acl/auth-methods", "[" + method + "]");
         String rule = "{\"ID\":\"" + RULE_ID + "\",\"AuthMethod\":\"k\",\"BindType\":\"role\",\"BindName\":\"dev\","
                 + "\"Selector\":\"a==b\"}";
-        agent.response("GET /v1/acl/binding-rule/" + RULE_ID, rule);
-        agent.response("PUT /v1/acl/binding-rule/" + RULE_ID, rule);
-        agent.response("PUT /v1/acl/binding-rule", rule);
-        agent.response("GET /v1/acl/binding-rules", "[" + rule + "]");
+        agent.respond("GET /v1/acl/binding-rule/" + RULE_ID, rule);
+        agent.respond("PUT /v1/acl/binding-rule/" + RULE_ID, rule);
+        agent.respond("PUT /v1/acl/binding-rule", rule);
+        agent.respond("GET /v1/acl/binding-rules", "[" + rule + "]");
     }
 
     @AfterEach

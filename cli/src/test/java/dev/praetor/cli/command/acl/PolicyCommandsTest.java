@@ -32,16 +32,16 @@ class PolicyCommandsTest {
     }
 
     private void stubPolicies() {
-        agent.response(
+        agent.respond(
                 "GET /v1/acl/policies",
                 "[" + POLICY + ",{\"ID\":\"ebffffff-0000-4000-8000-000000000002\",\"Name\":\"b\"}]");
-        agent.response("GET /v1/acl/policy/" + ID, POLICY);
-        agent.response("GET /v1/acl/policy/name/app", POLICY);
+        agent.respond("GET /v1/acl/policy/" + ID, POLICY);
+        agent.respond("GET /v1/acl/policy/name/app", POLICY);
     }
 
     @Test
     void readsRulesFromAFileOrStandardInput() throws IOException {
-        agent.response("PUT /v1/acl/policy", POLICY);
+        agent.respond("PUT /v1/acl/policy", POLICY);
         Path rules = Files.writeString(directory.resolve("r.hcl"), "acl = \"read\"");
         assertThat(agent.run("acl", "policy", "create", "-name=app", "-rules=@" + rules, "-valid-datacenter=dc1"))
                 .isEqualTo(new Ended(0, """
@@ -62,8 +62,8 @@ class PolicyCommandsTest {
     @Test
     void warnsAboutUnknownRulesAndSucceeds() {
         stubPolicies();
-        agent.response("PUT /v1/acl/policy", POLICY);
-        agent.response("PUT /v1/acl/policy/" + ID, POLICY);
+        agent.respond("PUT /v1/acl/policy", POLICY);
+        agent.respond("PUT /v1/acl/policy/" + ID, POLICY);
         for (String command : new String[] {"create", "update"}) {
             Ended ended = agent.run("acl", "policy", command, "-name=app", "-rules=keys \"a\" { policy = \"deny\" }");
             assertThat(ended.code()).isZero();
@@ -73,7 +73,7 @@ class PolicyCommandsTest {
 
     @Test
     void warnsAboutAnEmptyRulesFile() throws IOException {
-        agent.response("PUT /v1/acl/policy", POLICY);
+        agent.respond("PUT /v1/acl/policy", POLICY);
         Path rules = Files.writeString(directory.resolve("r.hcl"), "\n");
         assertThat(agent.run("acl", "policy", "create", "-name=app", "-rules=@" + rules)
                         .error())
@@ -82,7 +82,7 @@ class PolicyCommandsTest {
 
     @Test
     void readsUtf16Rules() throws IOException {
-        agent.response("PUT /v1/acl/policy", POLICY);
+        agent.respond("PUT /v1/acl/policy", POLICY);
         Path rules = Files.write(directory.resolve("r.hcl"), "\ufeffkey \"ä\" {}".getBytes(StandardCharsets.UTF_16LE));
         assertThat(agent.run("acl", "policy", "create", "-name=app", "-rules=@" + rules)
                         .code())
@@ -145,7 +145,7 @@ class PolicyCommandsTest {
     @Test
     void updateMergesUnlessNoMergeIsSet() {
         stubPolicies();
-        agent.response("PUT /v1/acl/policy/" + ID, POLICY);
+        agent.respond("PUT /v1/acl/policy/" + ID, POLICY);
         agent.run("acl", "policy", "update", "-id=eb2", "-description=");
         assertThat(agent.lastRequest())
                 .contains("\"Name\":\"app\",\"Description\":\"\",\"Rules\":\"acl ="
@@ -159,14 +159,14 @@ class PolicyCommandsTest {
     @Test
     void reportsTheResultOfADelete() {
         stubPolicies();
-        agent.response("DELETE /v1/acl/policy/" + ID, 500, "Delete operation not permitted");
+        agent.respond("DELETE /v1/acl/policy/" + ID, 500, "Delete operation not permitted");
         assertThat(agent.run("acl", "policy", "delete", "-name=app"))
                 .isEqualTo(new Ended(
                         1,
                         "",
                         "Error deleting policy \"" + ID
                                 + "\": Unexpected response code: 500 (Delete operation not permitted)\n"));
-        agent.response("DELETE /v1/acl/policy/" + ID, "true");
+        agent.respond("DELETE /v1/acl/policy/" + ID, "true");
         assertThat(agent.run("acl", "policy", "delete", "-id=" + ID).out())
                 .isEqualTo("Policy \"" + ID + "\" deleted successfully\n");
     }

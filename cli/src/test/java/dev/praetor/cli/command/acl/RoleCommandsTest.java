@@ -20,12 +20,12 @@ class RoleCommandsTest {
 
     @BeforeEach
     void stubARole() {
-        agent.response("PUT /v1/acl/role", ROLE);
-        agent.response("PUT /v1/acl/role/" + ID, ROLE);
-        agent.response("GET /v1/acl/role/" + ID, ROLE);
-        agent.response("GET /v1/acl/role/name/dev", ROLE);
-        agent.response("GET /v1/acl/roles", "[" + ROLE + "]");
-        agent.response("DELETE /v1/acl/role/" + ID, "true");
+        agent.respond("PUT /v1/acl/role", ROLE);
+        agent.respond("PUT /v1/acl/role/" + ID, ROLE);
+        agent.respond("GET /v1/acl/role/" + ID, ROLE);
+        agent.respond("GET /v1/acl/role/name/dev", ROLE);
+        agent.respond("GET /v1/acl/roles", "[" + ROLE + "]");
+        agent.respond("DELETE /v1/acl/role/" + ID, "true");
     }
 
     @AfterEach
@@ -80,7 +80,7 @@ class RoleCommandsTest {
 
     @Test
     void printsNothingForAnEmptyList() {
-        agent.response("GET /v1/acl/roles", "[]");
+        agent.respond("GET /v1/acl/roles", "[]");
         assertThat(agent.run("acl", "role", "list")).isEqualTo(new Ended(0, "", ""));
         assertThat(agent.run("acl", "role", "list", "-format=json").out()).isEqualTo("[]\n");
     }

@@ -61,8 +61,8 @@ class TokenCommandsTest {
 
     @Test
     void createsATokenWithEveryOption() {
-        agent.response("PUT /v1/acl/token", TOKEN);
-        agent.response("GET /v1/acl/policies", "[{\"ID\":\"p1-whole\"}]");
+        agent.respond("PUT /v1/acl/token", TOKEN);
+        agent.respond("GET /v1/acl/policies", "[{\"ID\":\"p1-whole\"}]");
         assertThat(agent.run(
                         "acl",
                         "token",
@@ -95,7 +95,7 @@ class TokenCommandsTest {
 
     @Test
     void readsTemplatedPoliciesFromAFile() throws IOException {
-        agent.response("PUT /v1/acl/token", TOKEN);
+        agent.respond("PUT /v1/acl/token", TOKEN);
         Path file = Files.writeString(directory.resolve("t.hcl"), """
             TemplatedPolicy "builtin/service" { Name = "api" }
             TemplatedPolicy "builtin/service" { name = 5 }
@@ -129,10 +129,10 @@ class TokenCommandsTest {
 
     @Test
     void readsByIdByPrefixAndWithSelf() {
-        agent.response("GET /v1/acl/tokens", "[" + TOKEN + "]");
-        agent.response("GET /v1/acl/token/" + ID, TOKEN);
-        agent.response("GET /v1/acl/token/self", TOKEN);
-        agent.response("GET /v1/acl/token/00000000-0000-0000-0000-000000000002", TOKEN);
+        agent.respond("GET /v1/acl/tokens", "[" + TOKEN + "]");
+        agent.respond("GET /v1/acl/token/" + ID, TOKEN);
+        agent.respond("GET /v1/acl/token/self", TOKEN);
+        agent.respond("GET /v1/acl/token/00000000-0000-0000-0000-000000000002", TOKEN);
         assertThat(agent.run("acl", "token", "read", "-accessor-id=dd").out()).isEqualTo(SHOWN);
         assertThat(agent.run("acl", "token", "read", "-self").out()).isEqualTo(SHOWN);
         assertThat(agent.run("acl", "token", "read", "-accessor-id=anonymous").out())
@@ -146,8 +146,7 @@ class TokenCommandsTest {
 
     @Test
     void omitsEmptyFieldsFromJson() {
-        agent.response(
-                "GET /v1/acl/token/self", "{\"AccessorID\":\"a\",\"Policies\":[],\"Hash\":null,\"Rules\":\"x\"}");
+        agent.respond("GET /v1/acl/token/self", "{\"AccessorID\":\"a\",\"Policies\":[],\"Hash\":null,\"Rules\":\"x\"}");
         assertThat(agent.run("acl", "token", "read", "-self", "-format=json").out())
                 .isEqualTo("""
                     {
@@ -167,7 +166,7 @@ class TokenCommandsTest {
         String web = "\\nservice \\\"web\\\" {\\n\\tpolicy = \\\"write\\\"\\n}\\nservice \\\"web-sidecar-proxy\\\" {}";
         String proxy = "\\nservice \\\"web-sidecar-proxy\\\" {}\\nservice \\\"web-sidecar-proxy-sidecar-proxy\\\" {}";
         String description = "\"Description\":\"synthetic policy generated from templated policy: builtin/service\"";
-        agent.response("GET /v1/acl/token/" + ID, """
+        agent.respond("GET /v1/acl/token/" + ID, """
             {"AccessorID":"a","Policies":[{"ID":"p1","Name":"app"}],
              "ServiceIdentities":[{"ServiceName":"web-sidecar-proxy"},{"ServiceName":"web"}],
              "Roles":[{"ID":"r1","Name":"dev"}],"CreateTime":"2026-12-23T16:20:28Z",
@@ -212,8 +211,8 @@ class TokenCommandsTest {
 
     @Test
     void clonesAndDeletes() {
-        agent.response("PUT /v1/acl/token/" + ID + "/clone", TOKEN);
-        agent.response("DELETE /v1/acl/token/" + ID, "true");
+        agent.respond("PUT /v1/acl/token/" + ID + "/clone", TOKEN);
+        agent.respond("DELETE /v1/acl/token/" + ID, "true");
         assertThat(agent.run("acl", "token", "clone", "-accessor-id=" + ID, "-description=c")
                         .out())
                 .isEqualTo(SHOWN);

@@ -19,14 +19,14 @@ class TokenUpdateCommandTest {
 
     @BeforeEach
     void stubAToken() {
-        agent.response("GET" + PATH, """
+        agent.respond("GET" + PATH, """
             {"AccessorID":"dddddddd-0000-4000-8000-000000000001","SecretID":"s","Description":"one",
              "Policies":[{"ID":"p1","Name":"app"}],"Roles":[{"ID":"r1","Name":"dev"}],
              "ServiceIdentities":[{"ServiceName":"web"}],"NodeIdentities":[{"NodeName":"n","Datacenter":"dc1"}],
              "TemplatedPolicies":[{"TemplateName":"builtin/dns"}],"ExpirationTime":"2027-12-23T16:20:28Z"}
             """);
-        agent.response("PUT" + PATH, "{}");
-        agent.response("GET /v1/acl/roles", "[{\"ID\":\"r2-whole\"}]");
+        agent.respond("PUT" + PATH, "{}");
+        agent.respond("GET /v1/acl/roles", "[{\"ID\":\"r2-whole\"}]");
     }
 
     @AfterEach

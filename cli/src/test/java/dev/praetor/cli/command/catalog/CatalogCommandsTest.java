@@ -29,7 +29,7 @@ class CatalogCommandsTest {
 
     @Test
     void printsDatacentersInResponseOrder() {
-        agent.response("GET /v1/catalog/datacenters", "[\"z\",\"a\"]");
+        agent.respond("GET /v1/catalog/datacenters", "[\"z\",\"a\"]");
         assertThat(agent.run("catalog", "datacenters", "-stale", "-datacenter=x"))
                 .isEqualTo(new Ended(0, "z\na\n", ""));
         assertThat(agent.lastRequest()).isEqualTo("GET /v1/catalog/datacenters?dc=x");
@@ -37,7 +37,7 @@ class CatalogCommandsTest {
 
     @Test
     void printsNodesInResponseOrderWithEmptyFieldsBlank() {
-        agent.response("GET /v1/catalog/nodes", ODD_NODES);
+        agent.respond("GET /v1/catalog/nodes", ODD_NODES);
         assertThat(agent.run("catalog", "nodes", "-stale").out())
                 .isEqualTo("Node  ID        Address  DC\n"
                         + "zz    abcdef01  1.1.1.1  dc9\n"
@@ -48,7 +48,7 @@ class CatalogCommandsTest {
 
     @Test
     void sortsTaggedAddressesAndMetadataByKey() {
-        agent.response("GET /v1/catalog/nodes", ODD_NODES);
+        agent.respond("GET /v1/catalog/nodes", ODD_NODES);
         assertThat(agent.run("catalog", "nodes", "-detailed").out())
                 .startsWith("Node  ID                                    Address  DC   TaggedAddresses  Meta\n"
                         + "zz    abcdef01-0000-0000-0000-000000000001  1.1.1.1  dc9  lan=1, wan=2     a=1, b=2\n");
@@ -56,7 +56,7 @@ class CatalogCommandsTest {
 
     @Test
     void queriesServiceInstancesWhenAServiceIsGiven() {
-        agent.response("GET /v1/catalog/service/a%20b", ODD_NODES);
+        agent.respond("GET /v1/catalog/service/a%20b", ODD_NODES);
         Ended ended = agent.run(
                 "catalog",
                 "nodes",
@@ -78,7 +78,7 @@ class CatalogCommandsTest {
 
     @Test
     void printsServicesSortedWithTheirTagsSorted() {
-        agent.response("GET /v1/catalog/services", "{\"zeta\":[],\"alpha\":[\"b\",\"é\",\"a\"],\"longer\":[\"q\"]}");
+        agent.respond("GET /v1/catalog/services", "{\"zeta\":[],\"alpha\":[\"b\",\"é\",\"a\"],\"longer\":[\"q\"]}");
         assertThat(agent.run("catalog", "services").out()).isEqualTo("alpha\nlonger\nzeta\n");
         assertThat(agent.run("catalog", "services", "-tags").out())
                 .isEqualTo("alpha       a,b,é\nlonger      q\nzeta\n");
@@ -86,7 +86,7 @@ class CatalogCommandsTest {
 
     @Test
     void joinsTheTagsOfANodesInstances() {
-        agent.response("GET /v1/catalog/node/n1", """
+        agent.respond("GET /v1/catalog/node/n1", """
             {"Node":null,"Services":{"w1":{"ID":"w1","Service":"web","Tags":["b","a"]},
             "w2":{"ID":"w2","Service":"web","Tags":["c","a"]},"d":{"ID":"d","Service":"db","Tags":null}}}\
             """);
@@ -98,9 +98,9 @@ class CatalogCommandsTest {
 
     @Test
     void reportsAnEmptyResultWithoutFailing() {
-        agent.response("GET /v1/catalog/nodes", "[]");
-        agent.response("GET /v1/catalog/services", "{}");
-        agent.response("GET /v1/catalog/node/gone", "null");
+        agent.respond("GET /v1/catalog/nodes", "[]");
+        agent.respond("GET /v1/catalog/services", "{}");
+        agent.respond("GET /v1/catalog/node/gone", "null");
         assertThat(agent.run("catalog", "nodes"))
                 .isEqualTo(new Ended(0, "", "No nodes match the given query - try expanding your search.\n"));
         Ended noServices = new Ended(0, "", "No services match the given query - try expanding your search.\n");
@@ -110,11 +110,11 @@ class CatalogCommandsTest {
 
     @Test
     void namesTheQueryInErrors() {
-        agent.response("GET /v1/catalog/nodes", "not json");
-        agent.response("GET /v1/catalog/services", 500, " \tboom \n\n");
-        agent.response("GET /v1/catalog/service/x", 403, "no");
-        agent.response("GET /v1/catalog/node/x", "");
-        agent.response("GET /v1/catalog/datacenters", "[");
+        agent.respond("GET /v1/catalog/nodes", "not json");
+        agent.respond("GET /v1/catalog/services", 500, " \tboom \n\n");
+        agent.respond("GET /v1/catalog/service/x", 403, "no");
+        agent.respond("GET /v1/catalog/node/x", "");
+        agent.respond("GET /v1/catalog/datacenters", "[");
         assertThat(agent.run("catalog", "nodes"))
                 .isEqualTo(new Ended(
                         1, "", "Error listing nodes: invalid character 'o' in literal null (expecting 'u')\n"));

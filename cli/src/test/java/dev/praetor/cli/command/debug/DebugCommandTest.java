@@ -67,19 +67,19 @@ class DebugCommandTest {
 
     @BeforeEach
     void stubResponses() {
-        agent.response("GET /v1/agent/self", SELF)
-                .response("GET /v1/agent/host", "{\"b\":1,\"a\":\"<\"}")
-                .response("GET /v1/agent/members", "[]")
-                .response("GET /v1/agent/metrics/stream", "{\"x\":1}\n{\"y\":2}\n")
-                .response("GET /v1/agent/monitor", "l1\nl2\n")
-                .response("GET /v1/operator/raft/configuration", """
+        agent.respond("GET /v1/agent/self", SELF)
+                .respond("GET /v1/agent/host", "{\"b\":1,\"a\":\"<\"}")
+                .respond("GET /v1/agent/members", "[]")
+                .respond("GET /v1/agent/metrics/stream", "{\"x\":1}\n{\"y\":2}\n")
+                .respond("GET /v1/agent/monitor", "l1\nl2\n")
+                .respond("GET /v1/operator/raft/configuration", """
                     {"Servers":[{"Node":"n","ID":"i","Address":"a:1","Leader":true,"Voter":true,
                     "ProtocolVersion":"3","LastIndex":10},
                     {"Node":"m","ID":"j","Address":"b:1","Leader":false,"Voter":false,
                     "ProtocolVersion":"3","LastIndex":9}]}\
                     """);
         for (String profile : new String[] {"heap", "goroutine", "profile", "trace"}) {
-            agent.response("GET /debug/pprof/" + profile, profile);
+            agent.respond("GET /debug/pprof/" + profile, profile);
         }
     }
 
@@ -199,7 +199,7 @@ class DebugCommandTest {
 
     @Test
     void skipsProfilesWhenDebugIsDisabled() throws IOException {
-        agent.response("GET /v1/agent/self", SELF.replace("true", "false"));
+        agent.respond("GET /v1/agent/self", SELF.replace("true", "false"));
         String output = directory.resolve("dbg").toString();
         assertThat(run("-archive=false", "-output=" + output)).isZero();
         assertThat(error())
@@ -212,9 +212,9 @@ class DebugCommandTest {
     @Test
     void continuesAfterFailedRequests() throws IOException {
         for (String path : new String[] {"host", "members", "metrics/stream", "monitor"}) {
-            agent.response("GET /v1/agent/" + path, 500, "boom");
+            agent.respond("GET /v1/agent/" + path, 500, "boom");
         }
-        agent.response("GET /v1/operator/raft/configuration", 403, "no");
+        agent.respond("GET /v1/operator/raft/configuration", 403, "no");
         String output = directory.resolve("dbg").toString();
         assertThat(run("-archive=false", "-output=" + output)).isZero();
         assertThat(error())
@@ -231,7 +231,7 @@ class DebugCommandTest {
 
     @Test
     void stopsWhenAProfileFails() {
-        agent.response("GET /debug/pprof/goroutine", 500, "g");
+        agent.respond("GET /debug/pprof/goroutine", 500, "g");
         assertThat(run("-capture=pprof", "-output=" + directory.resolve("dbg"))).isZero();
         assertThat(error())
                 .isEqualTo("==> Error encountered during collection: failed to collect goroutine profile: Unexpected"
@@ -254,12 +254,12 @@ class DebugCommandTest {
             assertThat(error()).isEqualTo("==> Capture validation failed: " + testCase[1] + "\n");
             assertThat(out()).isEmpty();
         }
-        agent.response("GET /v1/agent/self", 403, "no");
+        agent.respond("GET /v1/agent/self", 403, "no");
         run();
         assertThat(error())
                 .isEqualTo("==> Capture validation failed: error querying target agent: Unexpected response code: 403"
                         + " (no). verify connectivity and agent address\n");
-        agent.response("GET /v1/agent/self", "{}");
+        agent.respond("GET /v1/agent/self", "{}");
         run();
         assertThat(error()).isEqualTo("==> Capture validation failed: agent response did not contain version key\n");
         run("x");

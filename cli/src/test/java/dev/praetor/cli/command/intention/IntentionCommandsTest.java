@@ -28,7 +28,7 @@ class IntentionCommandsTest {
 
     @Test
     void createsFromArguments() {
-        agent.response("POST /v1/connect/intentions", "{\"ID\":\"1\"}");
+        agent.respond("POST /v1/connect/intentions", "{\"ID\":\"1\"}");
         assertThat(agent.run("intention", "create", "-deny", "-meta", "a=b", "-datacenter=x", "web", "db"))
                 .isEqualTo(new Ended(0, "Created: web => db (deny)\n", ""));
         assertThat(agent.lastRequest())
@@ -40,7 +40,7 @@ class IntentionCommandsTest {
 
     @Test
     void createsFromFiles() throws IOException {
-        agent.response("POST /v1/connect/intentions", "{\"ID\":\"1\"}");
+        agent.respond("POST /v1/connect/intentions", "{\"ID\":\"1\"}");
         Path plain = Files.writeString(
                 directory.resolve("plain"),
                 "{\"sourcename\":\"web\",\"DestinationName\":\"db\",\"Action\":\"allow\",\"Later\":1} and more");
@@ -57,19 +57,19 @@ class IntentionCommandsTest {
 
     @Test
     void replacesByIdOnlyIfTheIntentionHasOne() {
-        agent.response("GET /v1/connect/intentions/exact", "{\"ID\":\"abc\",\"SourceName\":\"web\"}");
-        agent.response("PUT /v1/connect/intentions/abc", "{\"ID\":\"abc\"}");
+        agent.respond("GET /v1/connect/intentions/exact", "{\"ID\":\"abc\",\"SourceName\":\"web\"}");
+        agent.respond("PUT /v1/connect/intentions/abc", "{\"ID\":\"abc\"}");
         assertThat(agent.run("intention", "create", "-replace", "web", "db")).isEqualTo(new Ended(0, "", ""));
         assertThat(agent.lastRequest()).startsWith("PUT /v1/connect/intentions/abc {");
-        agent.response("GET /v1/connect/intentions/exact", "{\"SourceName\":\"web\"}");
-        agent.response("PUT /v1/connect/intentions/exact", "true");
+        agent.respond("GET /v1/connect/intentions/exact", "{\"SourceName\":\"web\"}");
+        agent.respond("PUT /v1/connect/intentions/exact", "true");
         assertThat(agent.run("intention", "create", "-replace", "web", "db")).isEqualTo(new Ended(0, "", ""));
         assertThat(agent.lastRequest()).startsWith("PUT /v1/connect/intentions/exact?destination=db&source=web {");
     }
 
     @Test
     void showsAnIntentionWithItsPermissions() {
-        agent.response(
+        agent.respond(
                 "GET /v1/connect/intentions/exact",
                 "{" + TIMES + "\"SourceNS\":\"default\",\"SourceName\":\"web\",\"DestinationNS\":\"x\","
                         + "\"DestinationName\":\"db\",\"Description\":\"d\",\"Meta\":{\"b\":\"2\",\"a\":\"1\"},"
@@ -98,23 +98,23 @@ class IntentionCommandsTest {
 
     @Test
     void listExitsWithTwoWhenEmpty() {
-        agent.response(
+        agent.respond(
                 "GET /v1/connect/intentions",
                 "[{\"ID\":\"1\",\"SourceName\":\"web\",\"Action\":\"deny\",\"DestinationName\":\"db\",\"Precedence\":9}]");
         assertThat(agent.run("intention", "list"))
                 .isEqualTo(new Ended(
                         0, "ID  Source  Action  Destination  Precedence\n1   web     deny    db           9\n", ""));
-        agent.response("GET /v1/connect/intentions", "[]");
+        agent.respond("GET /v1/connect/intentions", "[]");
         assertThat(agent.run("intention", "list")).isEqualTo(new Ended(2, "", "There are no intentions.\n"));
     }
 
     @Test
     void checkReportsTheResultInItsExitCode() {
-        agent.response("GET /v1/connect/intentions/check", "{\"Allowed\":true}");
+        agent.respond("GET /v1/connect/intentions/check", "{\"Allowed\":true}");
         assertThat(agent.run("intention", "check", "web", "db")).isEqualTo(new Ended(0, "Allowed\n", ""));
         assertThat(agent.lastRequest())
                 .isEqualTo("GET /v1/connect/intentions/check?destination=db&source=web&source-type=consul");
-        agent.response("GET /v1/connect/intentions/check", "{\"Allowed\":false}");
+        agent.respond("GET /v1/connect/intentions/check", "{\"Allowed\":false}");
         assertThat(agent.run("intention", "check", "web", "db")).isEqualTo(new Ended(1, "Denied\n", ""));
         assertThat(agent.run("intention", "check", "web").code()).isEqualTo(2);
         assertThat(agent.run("intention", "check", "-bogus").code()).isEqualTo(2);

@@ -20,7 +20,7 @@ class KvCommandsTest {
     private static final String EXPORT = "[{\"key\": \"shop/ö\", \"flags\": 0, \"value\": \"eA==\"}]";
 
     private final FakeAgent agent =
-            new FakeAgent().response("PUT /v1/kv/k", "true").response("PUT /v1/kv/shop/%C3%B6", "true");
+            new FakeAgent().respond("PUT /v1/kv/k", "true").respond("PUT /v1/kv/shop/%C3%B6", "true");
 
     @TempDir
     private Path directory;
@@ -101,7 +101,7 @@ class KvCommandsTest {
 
     @Test
     void getListsTheKeysOfAllLevels() {
-        agent.response("GET /v1/kv/foo", "[\"foo/bar\", \"foo/bar/baz\"]");
+        agent.respond("GET /v1/kv/foo", "[\"foo/bar\", \"foo/bar/baz\"]");
         assertThat(agent.run("kv", "get", "-keys", "-recurse", "foo").out()).isEqualTo("foo/bar\nfoo/bar/baz\n");
         agent.run("kv", "get", "-keys", "foo");
         assertThat(agent.requests()).containsExactly("GET /v1/kv/foo?keys=", "GET /v1/kv/foo?keys=&separator=%2F");
@@ -109,7 +109,7 @@ class KvCommandsTest {
 
     @Test
     void printsOnlyTheAgentsSizeErrorWhenPiped() {
-        agent.response("PUT /v1/kv/k", 413, "Request body(9 bytes) too large, max size: 8 bytes.");
+        agent.respond("PUT /v1/kv/k", 413, "Request body(9 bytes) too large, max size: 8 bytes.");
         assertThat(agent.run("kv", "put", "k", "123456789").error())
                 .isEqualTo("Error! Failed writing data: Unexpected response code: 413 (Request body(9 bytes) too large,"
                         + " max size: 8 bytes.)\n");

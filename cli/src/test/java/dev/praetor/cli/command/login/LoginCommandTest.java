@@ -30,7 +30,7 @@ class LoginCommandTest {
     void setUp() throws IOException {
         bearer = Files.writeString(directory.resolve("bearer"), " jwt\r\n");
         sink = directory.resolve("sink");
-        agent.response("POST /v1/acl/login", "{\"SecretID\":\"secret\"}");
+        agent.respond("POST /v1/acl/login", "{\"SecretID\":\"secret\"}");
     }
 
     @AfterEach
@@ -73,10 +73,10 @@ class LoginCommandTest {
     @Test
     void keepsTheOldTokenWhenTheLoginFails() throws IOException {
         Files.writeString(sink, "before");
-        agent.response("POST /v1/acl/login", 403, "Permission denied");
+        agent.respond("POST /v1/acl/login", 403, "Permission denied");
         assertThat(login("-bearer-token-file=" + bearer, "-token-sink-file=" + sink))
                 .isEqualTo(new Ended(1, "", "Error logging in: Unexpected response code: 403 (Permission denied)\n"));
-        agent.response("POST /v1/acl/login", "{}");
+        agent.respond("POST /v1/acl/login", "{}");
         assertThat(login("-bearer-token-file=" + bearer, "-token-sink-file=" + sink)
                         .error())
                 .isEqualTo("Error logging in: the response contains no token\n");
@@ -126,10 +126,10 @@ class LoginCommandTest {
 
     @Test
     void logsOut() {
-        agent.response("POST /v1/acl/logout", "true");
+        agent.respond("POST /v1/acl/logout", "true");
         assertThat(agent.run("logout")).isEqualTo(new Ended(0, "", ""));
         assertThat(agent.lastHeader("X-Consul-Token")).isEqualTo("old");
-        agent.response("POST /v1/acl/logout", 403, "ACL not found");
+        agent.respond("POST /v1/acl/logout", 403, "ACL not found");
         assertThat(agent.run("logout").error())
                 .isEqualTo("Error destroying token: Unexpected response code: 403 (ACL not found)\n");
         assertThat(agent.run("logout", "x").error()).isEqualTo("Should have no non-flag arguments.\n");

@@ -27,7 +27,7 @@ class OperatorCommandsTest {
 
     @Test
     void listsRaftPeers() {
-        agent.response("GET /v1/operator/raft/configuration", """
+        agent.respond("GET /v1/operator/raft/configuration", """
             {"Servers":[
               {"ID":"i1","Node":"one","Address":"10.0.0.1:8300","Leader":false,"ProtocolVersion":"3","Voter":true,"LastIndex":99},
               {"ID":"i2","Node":"two","Address":"10.0.0.2:8300","Leader":true,"ProtocolVersion":"3","Voter":true,"LastIndex":100},
@@ -42,7 +42,7 @@ class OperatorCommandsTest {
                     three  i3  10.0.0.3:8300  follower  false  <=1           100           0 commits
                     """, ""));
         assertThat(agent.lastRequest()).isEqualTo("GET /v1/operator/raft/configuration?dc=dc2&stale=");
-        agent.response("GET /v1/operator/raft/configuration", 500, "No cluster leader");
+        agent.respond("GET /v1/operator/raft/configuration", 500, "No cluster leader");
         assertThat(agent.run("operator", "raft", "list-peers").error())
                 .isEqualTo("Error getting peers: Failed to retrieve raft configuration: Unexpected response code: 500"
                         + " (No cluster leader)\n");
@@ -50,7 +50,7 @@ class OperatorCommandsTest {
 
     @Test
     void removesAPeer() {
-        agent.response("DELETE /v1/operator/raft/peer", "");
+        agent.respond("DELETE /v1/operator/raft/peer", "");
         assertThat(agent.run("operator", "raft", "remove-peer", "-id=i1").out())
                 .isEqualTo("Removed peer with id \"i1\"\n");
         assertThat(agent.lastRequest()).isEqualTo("DELETE /v1/operator/raft/peer?id=i1");
@@ -67,10 +67,10 @@ class OperatorCommandsTest {
 
     @Test
     void transfersLeadership() {
-        agent.response("POST /v1/operator/raft/transfer-leader", "{\"Success\":true}");
+        agent.respond("POST /v1/operator/raft/transfer-leader", "{\"Success\":true}");
         assertThat(agent.run("operator", "raft", "transfer-leader", "-id=i1")).isEqualTo(new Ended(0, "Success\n", ""));
         assertThat(agent.lastRequest()).isEqualTo("POST /v1/operator/raft/transfer-leader?id=i1");
-        agent.response("POST /v1/operator/raft/transfer-leader", 500, "cannot find peer");
+        agent.respond("POST /v1/operator/raft/transfer-leader", 500, "cannot find peer");
         assertThat(agent.run("operator", "raft", "transfer-leader"))
                 .isEqualTo(new Ended(
                         1,
@@ -81,7 +81,7 @@ class OperatorCommandsTest {
 
     @Test
     void showsTheAutopilotConfiguration() {
-        agent.response("GET /v1/operator/autopilot/configuration", SETTINGS);
+        agent.respond("GET /v1/operator/autopilot/configuration", SETTINGS);
         assertThat(agent.run("operator", "autopilot", "get-config").out()).isEqualTo("""
             CleanupDeadServers = true
             LastContactThreshold = 200ms
@@ -97,7 +97,7 @@ class OperatorCommandsTest {
     @Test
     void updatesTheGivenSettingsWithCheckAndSet() {
         String path = " /v1/operator/autopilot/configuration";
-        agent.response("GET" + path, SETTINGS).response("PUT" + path, "true");
+        agent.respond("GET" + path, SETTINGS).respond("PUT" + path, "true");
         assertThat(agent.run(
                         "operator",
                         "autopilot",
@@ -114,7 +114,7 @@ class OperatorCommandsTest {
                         + "\"ServerStabilizationTime\":\"10s\",\"RedundancyZoneTag\":\"a\\\"b\","
                         + "\"DisableUpgradeMigration\":false,\"UpgradeVersionTag\":\"\",\"CreateIndex\":5,"
                         + "\"ModifyIndex\":7}");
-        agent.response("PUT" + path, "false");
+        agent.respond("PUT" + path, "false");
         assertThat(agent.run("operator", "autopilot", "set-config"))
                 .isEqualTo(new Ended(1, "", "Configuration could not be atomically updated, please try again\n"));
     }
@@ -144,7 +144,7 @@ class OperatorCommandsTest {
 
     @Test
     void showsServerHealth() {
-        agent.response("GET /v1/operator/autopilot/state", """
+        agent.respond("GET /v1/operator/autopilot/state", """
             {"Healthy":true,"FailureTolerance":0,"OptimisticFailureTolerance":0,"Servers":{"i1":{"ID":"i1","Name":"one",
              "Address":"10.0.0.1:8300","NodeStatus":"alive","Version":"1.21.4","LastContact":"0s","LastTerm":2,
              "LastIndex":9,"Healthy":true,"Status":"leader","Meta":{"z":"","a":"b"},"NodeType":"voter"}},
@@ -183,7 +183,7 @@ class OperatorCommandsTest {
 
     @Test
     void autopilotStateShowsMissingFeatures() {
-        agent.response("GET /v1/operator/autopilot/state", """
+        agent.respond("GET /v1/operator/autopilot/state", """
             {"Servers":{"i1":{"Name":"one","LastIndex":9,"MissingFeatures":["history","ttl"]}}}
             """);
         assertThat(agent.run("operator", "autopilot", "state").out()).contains("""
@@ -196,7 +196,7 @@ class OperatorCommandsTest {
     void reportsUsage() {
         String one = "{\"Services\":2,\"BillableServiceInstances\":3,\"Nodes\":4,\"ConnectServiceInstances\":"
                 + "{\"mesh-gateway\":1,\"api-gateway\":0}}";
-        agent.response("GET /v1/operator/usage", "{\"Usage\":{\"dc1\":" + one + "}}");
+        agent.respond("GET /v1/operator/usage", "{\"Usage\":{\"dc1\":" + one + "}}");
         String connect = """
             Connect Services
             Type              Service instances
@@ -225,7 +225,7 @@ class OperatorCommandsTest {
                 .isEqualTo(billable);
         assertThat(agent.run("operator", "usage", "instances", "-connect").out())
                 .isEqualTo(connect);
-        agent.response("GET /v1/operator/usage", "{\"Usage\":{\"dc2\":" + one + ",\"dc1\":" + one + "}}");
+        agent.respond("GET /v1/operator/usage", "{\"Usage\":{\"dc2\":" + one + ",\"dc1\":" + one + "}}");
         assertThat(agent.run("operator", "usage", "instances", "-all-datacenters")
                         .out())
                 .startsWith("Billable Service Instances Total: 6\ndc1 Billable Service Instances: 3\ndc2 ")

@@ -25,7 +25,7 @@ class ServicesCommandsTest {
 
     @BeforeEach
     void acceptRegistrations() {
-        agent.response("PUT /v1/agent/service/register", "");
+        agent.respond("PUT /v1/agent/service/register", "");
     }
 
     @AfterEach
@@ -176,15 +176,15 @@ class ServicesCommandsTest {
 
     @Test
     void stopsAtTheFirstRejectedService() {
-        agent.response("PUT /v1/agent/service/register", 400, "no\n");
+        agent.respond("PUT /v1/agent/service/register", 400, "no\n");
         assertThat(agent.run("services", "register", "-name=x"))
                 .isEqualTo(new Ended(1, "", "Error registering service \"x\": Unexpected response code: 400 (no)\n"));
     }
 
     @Test
     void deregistersByIdOrElseByName() throws IOException {
-        agent.response("PUT /v1/agent/service/deregister/db-1", "");
-        agent.response("PUT /v1/agent/service/deregister/web", "");
+        agent.respond("PUT /v1/agent/service/deregister/db-1", "");
+        agent.respond("PUT /v1/agent/service/deregister/web", "");
         String file = file("a.json", """
             {"services":[{"name":"db","id":"db-1"},{"port":5},{"name":"web"},{"name":"gone"}]}\
             """);
@@ -220,7 +220,7 @@ class ServicesCommandsTest {
 
     @Test
     void deregistersAServiceFromAnotherNode() {
-        agent.response("PUT /v1/praetor/remove", "{\"Removed\":true,\"By\":\"agent\",\"Note\":\"It may come back.\"}");
+        agent.respond("PUT /v1/praetor/remove", "{\"Removed\":true,\"By\":\"agent\",\"Note\":\"It may come back.\"}");
         assertThat(agent.run("services", "deregister", "-node=web1", "-id=web-1"))
                 .isEqualTo(new Ended(0, "Deregistered service: web-1\n", "It may come back.\n"));
         assertThat(agent.lastRequest()).isEqualTo("PUT /v1/praetor/remove {\"Node\":\"web1\",\"ServiceID\":\"web-1\"}");

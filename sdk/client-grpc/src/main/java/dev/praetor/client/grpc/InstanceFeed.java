@@ -68,7 +68,7 @@ final class InstanceFeed implements AutoCloseable {
 
     private synchronized void lookUp() {
         StatusOr<List<EquivalentAddressGroup>> now = addresses();
-        channel.getSynchronizationContext().execute(() -> tell(now));
+        channel.getSynchronizationContext().execute(() -> publish(now));
     }
 
     /** Returns an error instead of an empty list, so that failed calls name the service. */
@@ -113,7 +113,7 @@ final class InstanceFeed implements AutoCloseable {
         }
     }
 
-    private void tell(StatusOr<List<EquivalentAddressGroup>> now) {
+    private void publish(StatusOr<List<EquivalentAddressGroup>> now) {
         if (closed || now.equals(published)) {
             return;
         }

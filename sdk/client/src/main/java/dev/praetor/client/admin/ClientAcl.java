@@ -49,15 +49,15 @@ public record ClientAcl(Cluster cluster) implements Acl {
     /** Agents respond with "ACL not found" both for a missing token and for an unknown caller. */
     private static Optional<Fields> find(Cluster cluster, String path) {
         Request read = Request.get(path);
-        AgentResponse response = cluster.ask(read, RetryPolicy.ALWAYS);
+        AgentResponse response = cluster.send(read, RetryPolicy.ALWAYS);
         if (response.isUnknownToken()) {
             // If the caller's token is the unknown one, this throws or logs in again.
             cluster.call(Request.get(TOKEN + "/self"), RetryPolicy.ALWAYS);
-            response = cluster.ask(read, RetryPolicy.ALWAYS);
+            response = cluster.send(read, RetryPolicy.ALWAYS);
         }
         return response.isNotFound() || response.isUnknownToken()
                 ? Optional.empty()
-                : Optional.of(response.orRefused(read).object());
+                : Optional.of(response.requireSuccess(read).object());
     }
 
     private static AclPolicy toPolicy(Fields policy) {
@@ -79,7 +79,7 @@ public record ClientAcl(Cluster cluster) implements Acl {
 
     private void delete(String path) {
         Request delete = Request.delete(path);
-        AgentResponse response = cluster.ask(delete, RetryPolicy.ALWAYS);
+        AgentResponse response = cluster.send(delete, RetryPolicy.ALWAYS);
         if (!response.isNotFound()) {
             response.confirm(delete);
         }
@@ -150,7 +150,8 @@ public record ClientAcl(Cluster cluster) implements Acl {
 
     @Override
     public AclToken login(String authMethod, String bearerToken) {
-        return toToken(Login.send(cluster.calls(), cluster.there(Login.request(authMethod, bearerToken)), bearerToken));
+        return toToken(
+                Login.send(cluster.calls(), cluster.inDatacenter(Login.request(authMethod, bearerToken)), bearerToken));
     }
 
     private static AclToken toToken(Fields token) {

@@ -24,10 +24,10 @@ public record ClientConfigEntries(Cluster cluster) implements ConfigEntries {
     @Override
     public Optional<ConfigEntry> get(String kind, String name) {
         Request read = Request.get(path(kind, name));
-        AgentResponse response = cluster.ask(read, RetryPolicy.ALWAYS);
+        AgentResponse response = cluster.send(read, RetryPolicy.ALWAYS);
         return response.isNotFound()
                 ? Optional.empty()
-                : Optional.of(entry(response.orRefused(read).object()));
+                : Optional.of(entry(response.requireSuccess(read).object()));
     }
 
     @Override

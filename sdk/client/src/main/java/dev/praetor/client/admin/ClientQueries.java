@@ -73,7 +73,7 @@ public record ClientQueries(Cluster cluster) implements PreparedQueries {
     @Override
     public List<InstanceHealth> execute(String nameOrId) {
         Request execute = Request.get(PATH + "/" + Request.segment(nameOrId) + "/execute");
-        AgentResponse response = cluster.ask(execute, RetryPolicy.ALWAYS);
+        AgentResponse response = cluster.send(execute, RetryPolicy.ALWAYS);
         if (response.status() != 200) {
             throw response.refused(execute);
         }

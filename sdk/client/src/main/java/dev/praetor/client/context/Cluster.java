@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param listeners runs user listeners
  * @param workers runs blocking tasks
- * @param belongings the resources to release on close
+ * @param resources the resources to release on close
  * @param datacenter the target datacenter, or empty for the agent's own
  * @param stale whether any server may serve reads
  */
@@ -35,18 +35,18 @@ public record Cluster(
         WatchLoops loops,
         Executor listeners,
         ExecutorService workers,
-        OpenResources belongings,
+        OpenResources resources,
         String datacenter,
         boolean stale) {
 
     /** Returns a copy that targets another datacenter. */
     public Cluster in(String other) {
-        return new Cluster(agents, calls, loops, listeners, workers, belongings, other, stale);
+        return new Cluster(agents, calls, loops, listeners, workers, resources, other, stale);
     }
 
     /** Returns a copy that allows or forbids stale reads. */
     public Cluster withStale(boolean allowed) {
-        return new Cluster(agents, calls, loops, listeners, workers, belongings, datacenter, allowed);
+        return new Cluster(agents, calls, loops, listeners, workers, resources, datacenter, allowed);
     }
 
     public MetricsReporter metrics() {
@@ -55,12 +55,12 @@ public record Cluster(
 
     /** Sends a request and returns the response. Throws if the agent rejects the request. */
     public AgentResponse call(Request request, RetryPolicy repeat) {
-        return calls.callFine(there(request), repeat);
+        return calls.callExpectingSuccess(inDatacenter(request), repeat);
     }
 
     /** Sends a request and returns the response, even if it is a rejection. */
-    public AgentResponse ask(Request request, RetryPolicy repeat) {
-        return calls.call(there(request), repeat);
+    public AgentResponse send(Request request, RetryPolicy repeat) {
+        return calls.call(inDatacenter(request), repeat);
     }
 
     /** Reads a list. Throws if ACLs made the result misleading. */
@@ -69,7 +69,7 @@ public record Cluster(
         PermissionCheck permissions = new PermissionCheck(agents);
         if (permissions.mayBeFiltered(response)) {
             Set<Permission> missing =
-                    Calls.await(permissions.missing(there(request), visibility.required(null, response)));
+                    Calls.await(permissions.missing(inDatacenter(request), visibility.required(null, response)));
             if (!missing.isEmpty()) {
                 throw PermissionCheck.denied(missing);
             }
@@ -90,7 +90,8 @@ public record Cluster(
      */
     public <T> LiveWatch<T> watch(
             Request read, Executor calledOn, Visibility visibility, Decoder<T> decoder, @Nullable T fallback) {
-        LiveWatch<T> watch = new LiveWatch<>(loops, WatchQuery.about(there(read)), calledOn, decoder, visibility);
+        LiveWatch<T> watch =
+                new LiveWatch<>(loops, WatchQuery.about(inDatacenter(read)), calledOn, decoder, visibility);
         if (workers.isShutdown()) {
             watch.ended(new EndedException("The client is closed."));
         }
@@ -100,7 +101,7 @@ public record Cluster(
     }
 
     /** Adds the target datacenter and the consistency mode to a request. */
-    public Request there(Request request) {
+    public Request inDatacenter(Request request) {
         Request routed = datacenter.isEmpty() || request.has("dc") ? request : request.with("dc", datacenter);
         return stale && request.isRead() && !request.has("consistent") ? routed.with("stale", "") : routed;
     }

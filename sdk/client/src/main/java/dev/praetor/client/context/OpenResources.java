@@ -27,9 +27,9 @@ public final class OpenResources {
     }
 
     /** Releases all resources concurrently, waiting at most {@code limit}. */
-    public void giveBack(Duration limit) {
-        CompletableFuture<?>[] begun = all.stream().map(Supplier::get).toArray(CompletableFuture<?>[]::new);
-        CompletableFuture.allOf(begun)
+    public void release(Duration limit) {
+        CompletableFuture<?>[] started = all.stream().map(Supplier::get).toArray(CompletableFuture<?>[]::new);
+        CompletableFuture.allOf(started)
                 .completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }

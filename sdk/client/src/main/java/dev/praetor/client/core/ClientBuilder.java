@@ -122,13 +122,13 @@ public final class ClientBuilder implements PraetorClient.Builder {
     }
 
     @Override
-    public ClientBuilder tls(Path authorities) {
-        return tls(new TlsSettings(List.of(authorities), null, null, "", true));
+    public ClientBuilder tls(Path cas) {
+        return tls(new TlsSettings(List.of(cas), null, null, "", true));
     }
 
     @Override
-    public ClientBuilder tls(Path authorities, Path certificate, Path key) {
-        return tls(new TlsSettings(List.of(authorities), certificate, key, "", true));
+    public ClientBuilder tls(Path cas, Path certificate, Path key) {
+        return tls(new TlsSettings(List.of(cas), certificate, key, "", true));
     }
 
     private ClientBuilder tls(TlsSettings files) {
@@ -204,7 +204,7 @@ public final class ClientBuilder implements PraetorClient.Builder {
         Cluster cluster =
                 new Cluster(agents, new Calls(agents), loops, listenerExecutor, workers, belongings, "", false);
         return new ConnectedClient(cluster, new ValueCache(), new ConcurrentHashMap<>(), () -> {
-            belongings.giveBack(RELEASE_TIMEOUT);
+            belongings.release(RELEASE_TIMEOUT);
             loops.close();
             logOut(agents);
             agents.exchanges().close();

@@ -95,7 +95,7 @@ record ConnectedClient(Cluster cluster, ValueCache values, Map<String, Registrat
             throw new IllegalArgumentException(
                     "Expected an uppercase method and a percent-encoded path, such as GET /v1/agent/members?wan.");
         }
-        Request request = cluster.there(new Request(method, path, body.clone()));
+        Request request = cluster.inDatacenter(new Request(method, path, body.clone()));
         AgentResponse response =
                 cluster.calls().callRaw(request, request.isRead() ? RetryPolicy.ALWAYS : RetryPolicy.NEVER);
         return new RawResponse(response.status(), response.headers(), response.body());

@@ -24,10 +24,11 @@ final class StatusProbe {
         String leader = "";
         boolean reachable = true;
         try {
-            Object answer = hurried.callFine(cluster.there(Request.get("/v1/status/leader")), RetryPolicy.ALWAYS)
+            Object response = hurried.callExpectingSuccess(
+                            cluster.inDatacenter(Request.get("/v1/status/leader")), RetryPolicy.ALWAYS)
                     .json();
-            reachable = answer instanceof String;
-            leader = answer instanceof String address ? address : "";
+            reachable = response instanceof String;
+            leader = response instanceof String address ? address : "";
         } catch (PraetorException silent) {
             reachable = false;
         }

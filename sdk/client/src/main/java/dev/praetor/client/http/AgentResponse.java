@@ -116,7 +116,7 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
      *
      * @throws RefusedException with the agent's message otherwise
      */
-    public AgentResponse orRefused(Request request) {
+    public AgentResponse requireSuccess(Request request) {
         if (status == 200 || request.isRead() && isMiss()) {
             return this;
         }
@@ -125,7 +125,7 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
 
     /** Throws unless this is an agent's confirmation of a write: status 200 with no body, {@code true} or {@code {}}. */
     public void confirm(Request request) {
-        if (!Set.of("", "true", "{}").contains(orRefused(request).text())) {
+        if (!Set.of("", "true", "{}").contains(requireSuccess(request).text())) {
             throw unconfirmed(request);
         }
     }
@@ -165,7 +165,7 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
     }
 
     /** Returns whether another response has the same result, ignoring the index. */
-    public boolean saysTheSame(@Nullable AgentResponse other) {
+    public boolean hasSameContent(@Nullable AgentResponse other) {
         return other != null
                 && status == other.status
                 && isFiltered() == other.isFiltered()

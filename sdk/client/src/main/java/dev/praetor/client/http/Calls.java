@@ -57,8 +57,8 @@ public final class Calls {
     }
 
     /** Like {@link #call}, but throws unless the request succeeded or read something that does not exist. */
-    public AgentResponse callFine(Request request, RetryPolicy repeat) {
-        return call(request, repeat).orRefused(request);
+    public AgentResponse callExpectingSuccess(Request request, RetryPolicy repeat) {
+        return call(request, repeat).requireSuccess(request);
     }
 
     /** Waits for one of this client's futures. An interrupt cancels the future and leaves the interrupt status set. */
@@ -122,7 +122,7 @@ public final class Calls {
                 return;
             }
             if (attempts > 0 && left().compareTo(Duration.ZERO) <= 0) {
-                result.completeExceptionally(gaveUp(repeated));
+                result.completeExceptionally(exhausted(repeated));
                 return;
             }
             int number = first + attempts;
@@ -130,17 +130,17 @@ public final class Calls {
             attempts++;
             CompletableFuture<AgentResponse> sent =
                     exchanges.send(addresses.get(number), request, left().dividedBy(leftInRound));
-            Futures.whenDone(result, (answer, failure) -> sent.cancel(true));
-            Futures.whenDone(sent, (answer, failure) -> {
+            Futures.whenDone(result, (response, failure) -> sent.cancel(true));
+            Futures.whenDone(sent, (response, failure) -> {
                 if (failure != null) {
                     failed(number, Failures.unwrapped(failure));
-                } else if (!raw && ServerFailure.isTemporary(request, answer)) {
+                } else if (!raw && ServerFailure.isTemporary(request, response)) {
                     responded = true;
-                    failed(number, new ServerFailure(answer));
+                    failed(number, new ServerFailure(response));
                 } else {
                     addresses.answered(number);
                     contact.found();
-                    result.complete(answer);
+                    result.complete(response);
                 }
             });
         }
@@ -159,7 +159,7 @@ public final class Calls {
             Address address = addresses.get(number);
             RefusedException permanent = Failures.permanent(address, failure);
             if (permanent != null && misconfigured.add(address) && misconfigured.size() == addresses.size()) {
-                result.completeExceptionally(repeated ? gaveUp(true) : permanent);
+                result.completeExceptionally(repeated ? exhausted(true) : permanent);
                 return;
             }
             // The last attempt gets only the remaining time, so its timeout must not hide an earlier cause.
@@ -171,13 +171,13 @@ public final class Calls {
                     && !Failures.neverSent(failure)
                     && !(failure instanceof ServerFailure answered && answered.didNothing());
             if (uncertain && (repeat == RetryPolicy.NEVER || repeated)) {
-                result.completeExceptionally(gaveUp(true));
+                result.completeExceptionally(exhausted(true));
                 return;
             }
             repeated |= uncertain;
             boolean endOfRound = attempts % addresses.size() == 0;
             if (left().compareTo(endOfRound ? RETRY_DELAY : Duration.ZERO) <= 0) {
-                result.completeExceptionally(gaveUp(repeated));
+                result.completeExceptionally(exhausted(repeated));
             } else if (endOfRound) {
                 thread.after(RETRY_DELAY, this::next);
             } else {
@@ -185,7 +185,7 @@ public final class Calls {
             }
         }
 
-        private PraetorException gaveUp(boolean uncertain) {
+        private PraetorException exhausted(boolean uncertain) {
             if (uncertain) {
                 return new UncertainException(
                         request + " may have been applied: " + failures() + ". Read the key before retrying.");

@@ -51,7 +51,7 @@ public final class Exchanges implements AutoCloseable {
                 limit,
                 () -> result.completeExceptionally(
                         new HttpTimeoutException("no response within " + limit.toMillis() + " ms")));
-        Futures.whenDone(result, (answer, failure) -> timer.cancel());
+        Futures.whenDone(result, (response, failure) -> timer.cancel());
         Futures.whenDone(token.secret(), (secret, failure) -> {
             if (failure == null) {
                 begin(address, request, secret, true, result);
@@ -73,7 +73,7 @@ public final class Exchanges implements AutoCloseable {
     }
 
     /** Skips blocking queries, whose duration says nothing about latency. */
-    private void measure(Request request, CompletableFuture<AgentResponse> sent, long began) {
+    private void measure(Request request, CompletableFuture<AgentResponse> sent, long started) {
         if (!request.has("wait")) {
             Futures.whenDone(
                     sent,
@@ -81,7 +81,7 @@ public final class Exchanges implements AutoCloseable {
                             request.method(),
                             request.endpoint(),
                             failure == null ? response.status() : 0,
-                            thread.since(began))));
+                            thread.since(started))));
         }
     }
 
@@ -89,7 +89,7 @@ public final class Exchanges implements AutoCloseable {
     public void endAtClose(CompletableFuture<?> result) {
         Runnable end = () -> result.completeExceptionally(closed());
         open.add(end);
-        Futures.whenDone(result, (answer, failure) -> open.remove(end));
+        Futures.whenDone(result, (response, failure) -> open.remove(end));
         if (closed) {
             end.run();
         }
@@ -104,7 +104,7 @@ public final class Exchanges implements AutoCloseable {
         if (result.isDone()) {
             return;
         }
-        long began = thread.nanoTime();
+        long started = thread.nanoTime();
         CompletableFuture<AgentResponse> sent;
         try {
             sent = transport.send(address, request, secret);
@@ -112,18 +112,18 @@ public final class Exchanges implements AutoCloseable {
             result.completeExceptionally(new NotSentException(refused));
             return;
         }
-        measure(request, sent, began);
-        Futures.whenDone(result, (answer, failure) -> sent.cancel(true));
+        measure(request, sent, started);
+        Futures.whenDone(result, (response, failure) -> sent.cancel(true));
         Futures.whenDone(
                 sent,
-                (answer, failure) -> thread.execute(() -> {
+                (response, failure) -> thread.execute(() -> {
                     if (failure != null) {
                         result.completeExceptionally(failure);
-                    } else if (mayRenew && token.mayResolve(request, answer)) {
-                        renew(address, request, secret, answer, result);
+                    } else if (mayRenew && token.mayResolve(request, response)) {
+                        renew(address, request, secret, response, result);
                     } else {
                         // A proxy's error page may echo the request headers.
-                        result.complete(answer.status() >= 400 ? answer.without(secret) : answer);
+                        result.complete(response.status() >= 400 ? response.without(secret) : response);
                     }
                 }));
     }
@@ -132,7 +132,7 @@ public final class Exchanges implements AutoCloseable {
             Address address,
             Request request,
             String refused,
-            AgentResponse refusal,
+            AgentResponse rejection,
             CompletableFuture<AgentResponse> result) {
         Futures.whenDone(
                 token.renew(refused),
@@ -142,7 +142,7 @@ public final class Exchanges implements AutoCloseable {
                     } else if (failure != null && token.isLogin()) {
                         result.completeExceptionally(loginFailure(failure));
                     } else {
-                        result.complete(refusal.without(refused));
+                        result.complete(rejection.without(refused));
                     }
                 }));
     }

@@ -20,8 +20,8 @@ public final class Futures {
         future.whenComplete((value, failure) -> {
             try {
                 action.accept(value, failure);
-            } catch (RuntimeException | Error fault) {
-                LOG.log(System.Logger.Level.ERROR, "a completion callback failed", fault);
+            } catch (RuntimeException | Error error) {
+                LOG.log(System.Logger.Level.ERROR, "a completion callback failed", error);
             }
         });
     }

@@ -28,13 +28,13 @@ public final class ServerFailure extends IOException {
     private final int status;
 
     /** Keeps the status and message of the response. */
-    public ServerFailure(AgentResponse answer) {
+    public ServerFailure(AgentResponse response) {
         super(
-                answer.status() == 429
+                response.status() == 429
                         ? "too many requests or connections; raise limits.http_max_conns_per_client of the agent, or"
                                 + " use fewer watches"
-                        : "status " + answer.status() + ", " + answer.excerpt());
-        this.status = answer.status();
+                        : "status " + response.status() + ", " + response.excerpt());
+        this.status = response.status();
     }
 
     /** Returns whether a response is a failure that a retry may resolve, as opposed to a result or a rejection. */

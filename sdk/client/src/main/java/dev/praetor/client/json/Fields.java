@@ -35,9 +35,9 @@ public record Fields(Map<?, ?> tree) {
     }
 
     public Map<String, String> textMap(String name) {
-        Map<String, String> texts = new TreeMap<>();
-        object(name).tree.forEach((key, value) -> texts.put(String.valueOf(key), Objects.toString(value, "")));
-        return texts;
+        Map<String, String> strings = new TreeMap<>();
+        object(name).tree.forEach((key, value) -> strings.put(String.valueOf(key), Objects.toString(value, "")));
+        return strings;
     }
 
     private List<?> list(String name) {

@@ -90,9 +90,9 @@ final class YamlLine {
         at++;
     }
 
-    private void expect(char wanted) {
-        if (peek() != wanted) {
-            throw error("expected '" + wanted + "'; brackets must close on the same line");
+    private void expect(char expected) {
+        if (peek() != expected) {
+            throw error("expected '" + expected + "'; brackets must close on the same line");
         }
         at++;
     }

@@ -38,8 +38,8 @@ public record ClientKeys(Cluster cluster) implements Keys {
         return first(cluster.call(Request.get(KeyPath.of(key.name())), RetryPolicy.ALWAYS), key);
     }
 
-    private static <T> Optional<Versioned<T>> first(AgentResponse answer, Key<T> key) {
-        return Entry.all(answer).stream().findFirst().map(entry -> entry.as(key));
+    private static <T> Optional<Versioned<T>> first(AgentResponse response, Key<T> key) {
+        return Entry.all(response).stream().findFirst().map(entry -> entry.as(key));
     }
 
     @Override
@@ -60,11 +60,11 @@ public record ClientKeys(Cluster cluster) implements Keys {
 
     /** An agent responds with {@code true} or {@code false}; any other body comes from something else. */
     private boolean tryWrite(Request request, RetryPolicy repeat) {
-        AgentResponse answer = cluster.call(request, repeat);
-        if (answer.json() instanceof Boolean written) {
+        AgentResponse response = cluster.call(request, repeat);
+        if (response.json() instanceof Boolean written) {
             return written;
         }
-        throw answer.unconfirmed(request);
+        throw response.unconfirmed(request);
     }
 
     @Override
@@ -116,10 +116,11 @@ public record ClientKeys(Cluster cluster) implements Keys {
         return Request.get(KeyPath.ofPrefix(prefix)).with("recurse", "");
     }
 
-    private static SortedMap<String, String> texts(AgentResponse answer) {
-        SortedMap<String, String> texts = new TreeMap<>();
-        Entry.all(answer).forEach(entry -> texts.put(entry.key(), new String(entry.value(), StandardCharsets.UTF_8)));
-        return Collections.unmodifiableSortedMap(texts);
+    private static SortedMap<String, String> texts(AgentResponse response) {
+        SortedMap<String, String> strings = new TreeMap<>();
+        Entry.all(response)
+                .forEach(entry -> strings.put(entry.key(), new String(entry.value(), StandardCharsets.UTF_8)));
+        return Collections.unmodifiableSortedMap(strings);
     }
 
     @Override
@@ -154,7 +155,7 @@ public record ClientKeys(Cluster cluster) implements Keys {
         return cluster.watch(
                 Request.get(KeyPath.of(key.name())),
                 Visibility.UNFILTERED,
-                answer -> first(answer, key).map(Versioned::value));
+                response -> first(response, key).map(Versioned::value));
     }
 
     @Override

@@ -66,10 +66,10 @@ public final class ClientTransaction implements Transaction {
 
     @Override
     public void commit() {
-        AgentResponse answer = send();
-        if (answer.status() == 409) {
+        AgentResponse response = send();
+        if (response.status() == 409) {
             throw new RefusedException(
-                    "Nothing was written: " + describeErrors(answer) + ". Read the changed keys again and retry.");
+                    "Nothing was written: " + describeErrors(response) + ". Read the changed keys again and retry.");
         }
     }
 
@@ -93,25 +93,25 @@ public final class ClientTransaction implements Transaction {
     /** Sends up to 128 operations. Returns a response with status 200, or 409 if the transaction was rolled back. */
     public static AgentResponse send(Cluster cluster, List<Operation> operations, RetryPolicy repeat) {
         Request request = Request.put("/v1/txn", operations.toString());
-        AgentResponse answer = cluster.ask(request, repeat);
-        Map<?, ?> fields = answer.json() instanceof Map<?, ?> map ? map : Map.of();
-        if (answer.status() == 409 && fields.get("Errors") instanceof List) {
-            return answer;
+        AgentResponse response = cluster.send(request, repeat);
+        Map<?, ?> fields = response.json() instanceof Map<?, ?> map ? map : Map.of();
+        if (response.status() == 409 && fields.get("Errors") instanceof List) {
+            return response;
         }
-        if (answer.status() != 200) {
-            throw answer.refused(request);
+        if (response.status() != 200) {
+            throw response.refused(request);
         }
         if (!fields.containsKey("Results")) {
-            throw answer.unconfirmed(request);
+            throw response.unconfirmed(request);
         }
-        return answer;
+        return response;
     }
 
-    private String describeErrors(AgentResponse answer) {
-        Object errors = answer.json() instanceof Map<?, ?> fields ? fields.get("Errors") : null;
+    private String describeErrors(AgentResponse response) {
+        Object errors = response.json() instanceof Map<?, ?> fields ? fields.get("Errors") : null;
         return errors instanceof List<?> all
                 ? all.stream().map(this::describeError).collect(Collectors.joining("; "))
-                : answer.text();
+                : response.text();
     }
 
     private String describeError(@Nullable Object error) {

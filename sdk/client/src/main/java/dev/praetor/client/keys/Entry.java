@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 public record Entry(String key, byte[] value, String session, long index) {
 
     /** Returns the entries in a response, or an empty list for a 404. */
-    public static List<Entry> all(AgentResponse answer) {
+    public static List<Entry> all(AgentResponse response) {
         List<Entry> entries = new ArrayList<>();
-        if (answer.status() != 404) {
-            answer.list().forEach(each -> entries.add(of(each)));
+        if (response.status() != 404) {
+            response.list().forEach(each -> entries.add(of(each)));
         }
         return entries;
     }

@@ -50,7 +50,7 @@ final class Acquisition implements AutoCloseable {
     Optional<HeldLock> run() {
         while (true) {
             Optional<HeldLock> lock = tryOnce();
-            if (lock.isPresent() || !awaitChance()) {
+            if (lock.isPresent() || !awaitOpportunity()) {
                 return lock;
             }
         }
@@ -60,13 +60,13 @@ final class Acquisition implements AutoCloseable {
         Session own = session == null || !session.isAlive() ? Session.create(cluster) : session;
         session = own;
         // Safe to retry: a second attempt acquires the same lock with a higher fencing token.
-        AgentResponse answer =
+        AgentResponse response =
                 ClientTransaction.send(cluster, List.of(Operation.lock(key, own.id())), RetryPolicy.ALWAYS);
-        if (answer.status() == 409) {
+        if (response.status() == 409) {
             return Optional.empty();
         }
         // Until the session is handed over, close() ends it if this fails.
-        long fence = fence(answer);
+        long fence = fence(response);
         session = null;
         Duration waited = cluster.agents().thread().since(began);
         cluster.metrics().report(metrics -> metrics.lockAcquired(key, waited));
@@ -74,22 +74,22 @@ final class Acquisition implements AutoCloseable {
     }
 
     /** Returns the index of the write that acquired the lock. LockIndex is unsuitable because a plain put resets it. */
-    private static long fence(AgentResponse answer) {
-        if (answer.json() instanceof Map<?, ?> fields
+    private static long fence(AgentResponse response) {
+        if (response.json() instanceof Map<?, ?> fields
                 && fields.get("Results") instanceof List<?> results
                 && !results.isEmpty()
                 && results.get(0) instanceof Map<?, ?> result) {
             return Entry.of(result.get("KV")).index();
         }
-        throw answer.unreadable();
+        throw response.unreadable();
     }
 
     /** Waits until another attempt could succeed. Returns false on timeout. */
-    private boolean awaitChance() {
+    private boolean awaitOpportunity() {
         if (watch == null) {
             Request read = Request.get(KeyPath.of(key));
             watch = cluster.watch(
-                    read, Runnable::run, Visibility.UNFILTERED, (answer, warnings) -> holder(answer), null);
+                    read, Runnable::run, Visibility.UNFILTERED, (response, warnings) -> holder(response), null);
             watch.onChange(holders::add);
         }
         while (true) {
@@ -106,8 +106,8 @@ final class Acquisition implements AutoCloseable {
         }
     }
 
-    private static String holder(AgentResponse answer) {
-        return Entry.all(answer).stream().map(Entry::session).findFirst().orElse("");
+    private static String holder(AgentResponse response) {
+        return Entry.all(response).stream().map(Entry::session).findFirst().orElse("");
     }
 
     private @Nullable String next(Duration limit) {

@@ -25,7 +25,7 @@ final class ClientLock implements HeldLock {
     private final long acquiredAt;
     private final AtomicBoolean reported = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
-    private final Supplier<CompletableFuture<?>> giveBack = this::giveBack;
+    private final Supplier<CompletableFuture<?>> giveBack = this::release;
 
     ClientLock(Cluster cluster, String key, long fence, Session session) {
         this.cluster = cluster;
@@ -33,7 +33,7 @@ final class ClientLock implements HeldLock {
         this.fence = fence;
         this.session = session;
         this.acquiredAt = cluster.agents().thread().nanoTime();
-        cluster.belongings().add(giveBack);
+        cluster.resources().add(giveBack);
         session.onDeath(() -> reportEnd(!closed.get()));
     }
 
@@ -75,24 +75,24 @@ final class ClientLock implements HeldLock {
     }
 
     /** Releases the lock before destroying the session, which would otherwise trigger the lock delay. */
-    private CompletableFuture<?> giveBack() {
+    private CompletableFuture<?> release() {
         if (closed.getAndSet(true)) {
             return CompletableFuture.completedFuture(true);
         }
         reportEnd(!session.isAlive());
         CompletableFuture<Boolean> done = new CompletableFuture<>();
-        Request release = cluster.there(Request.put(KeyPath.of(key), "").with("release", session.id()));
+        Request release = cluster.inDatacenter(Request.put(KeyPath.of(key), "").with("release", session.id()));
         CompletableFuture<AgentResponse> released = cluster.calls().begin(release, RetryPolicy.ALWAYS);
         Futures.whenDone(
-                released, (answer, failure) -> Futures.whenDone(session.end(), (ended, lost) -> done.complete(true)));
+                released, (response, failure) -> Futures.whenDone(session.end(), (ended, lost) -> done.complete(true)));
         return done;
     }
 
     /** If no agent responds, the cluster releases the lock when the session expires. */
     @Override
     public void close() {
-        cluster.belongings().remove(giveBack);
-        giveBack()
+        cluster.resources().remove(giveBack);
+        release()
                 .completeOnTimeout(null, RELEASE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }

@@ -18,8 +18,8 @@ public record ClientLocks(Cluster cluster) implements Locks {
     }
 
     @Override
-    public Optional<HeldLock> tryAcquire(String key, Duration patience) {
-        try (Acquisition acquisition = new Acquisition(cluster, key, patience)) {
+    public Optional<HeldLock> tryAcquire(String key, Duration timeout) {
+        try (Acquisition acquisition = new Acquisition(cluster, key, timeout)) {
             return acquisition.run();
         }
     }

@@ -43,9 +43,9 @@ final class Session {
     static Session create(Cluster cluster) {
         long now = cluster.agents().thread().nanoTime();
         // Safe to retry: a session whose response was lost expires on its own.
-        AgentResponse answer = cluster.call(Request.put("/v1/session/create", SETTINGS), RetryPolicy.ALWAYS);
-        if (!(answer.json() instanceof Map<?, ?> fields && fields.get("ID") instanceof String id)) {
-            throw answer.unreadable();
+        AgentResponse response = cluster.call(Request.put("/v1/session/create", SETTINGS), RetryPolicy.ALWAYS);
+        if (!(response.json() instanceof Map<?, ?> fields && fields.get("ID") instanceof String id)) {
+            throw response.unreadable();
         }
         Session session = new Session(cluster, id, now);
         session.thread.execute(() -> {
@@ -81,11 +81,11 @@ final class Session {
             return;
         }
         long now = thread.nanoTime();
-        Request renewal = cluster.there(Request.put("/v1/session/renew/" + id, ""));
-        Futures.whenDone(cluster.calls().begin(renewal, RetryPolicy.ALWAYS), (answer, failure) -> {
-            if (answer != null && answer.status() == 200 && answer.json() instanceof List) {
+        Request renewal = cluster.inDatacenter(Request.put("/v1/session/renew/" + id, ""));
+        Futures.whenDone(cluster.calls().begin(renewal, RetryPolicy.ALWAYS), (response, failure) -> {
+            if (response != null && response.status() == 200 && response.json() instanceof List) {
                 renewedAt = now;
-            } else if (answer != null && answer.status() == 404) {
+            } else if (response != null && response.status() == 404) {
                 dead.complete(true);
             }
             renewLater();
@@ -107,6 +107,7 @@ final class Session {
     /** Stops renewing the session and starts destroying it. A lock that was released first is available immediately. */
     CompletableFuture<AgentResponse> end() {
         dead.complete(true);
-        return cluster.calls().begin(cluster.there(Request.put("/v1/session/destroy/" + id, "")), RetryPolicy.ALWAYS);
+        return cluster.calls()
+                .begin(cluster.inDatacenter(Request.put("/v1/session/destroy/" + id, "")), RetryPolicy.ALWAYS);
     }
 }

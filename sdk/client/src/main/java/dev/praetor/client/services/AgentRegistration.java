@@ -65,8 +65,8 @@ final class AgentRegistration implements WatchLoopListener {
         this.agent = all.only(address);
         this.definition = definition;
         this.again = again;
-        WatchQuery question = new WatchQuery(path(""), WatchQuery.Mark.HASH);
-        this.loop = new WatchLoop(agent, question, new Backoff(MAX_BACKOFF, new Random()), (asked, answer) -> {});
+        WatchQuery request = new WatchQuery(path(""), WatchQuery.Mark.HASH);
+        this.loop = new WatchLoop(agent, request, new Backoff(MAX_BACKOFF, new Random()), (requested, response) -> {});
         loop.add(this);
     }
 
@@ -94,8 +94,8 @@ final class AgentRegistration implements WatchLoopListener {
         }
         registering = true;
         Futures.whenDone(
-                CompletableFuture.supplyAsync(definition::look, workers),
-                (results, fault) -> thread.execute(() -> {
+                CompletableFuture.supplyAsync(definition::runCheck, workers),
+                (results, error) -> thread.execute(() -> {
                     if (results != null) {
                         send(results);
                     }
@@ -110,16 +110,16 @@ final class AgentRegistration implements WatchLoopListener {
         Request put = Request.put(
                 "/v1/agent/service/register" + (following ? "" : "?replace-existing-checks=true"),
                 definition.json(results, again));
-        Futures.whenDone(new Calls(agent).begin(put, RetryPolicy.ONCE), (answer, failure) -> {
+        Futures.whenDone(new Calls(agent).begin(put, RetryPolicy.ONCE), (response, failure) -> {
             registering = false;
             if (failure instanceof RefusedException permanent) {
                 rejected(permanent);
             } else if (failure != null) {
                 tryAgain(Failures.unwrapped(failure), MAX_BACKOFF);
-            } else if (answer.status() == 200 && answer.text().isEmpty()) {
+            } else if (response.status() == 200 && response.text().isEmpty()) {
                 registered();
             } else {
-                rejected(answer.refused(put));
+                rejected(response.refused(put));
             }
         });
     }
@@ -143,29 +143,29 @@ final class AgentRegistration implements WatchLoopListener {
             agent.exchanges().token().addListener(tokenChanged);
             loop.ask();
             for (int number = 0; number < definition.checks().size(); number++) {
-                beatLater(number);
+                scheduleHeartbeat(number);
             }
         }
         again = true;
         first.complete(true);
     }
 
-    private void beatLater(int number) {
+    private void scheduleHeartbeat(int number) {
         if (definition.checks().get(number).healthy().isPresent()) {
-            thread.after(definition.checks().get(number).interval(), () -> beat(number));
+            thread.after(definition.checks().get(number).interval(), () -> heartbeat(number));
         }
     }
 
     /** Evaluates a heartbeat check and reports the result. */
-    private void beat(int number) {
+    private void heartbeat(int number) {
         if (left) {
             return;
         }
-        beatLater(number);
+        scheduleHeartbeat(number);
         Futures.whenDone(
                 CompletableFuture.supplyAsync(
-                        () -> Definition.look(definition.checks().get(number)), workers),
-                (good, fault) -> thread.execute(() -> {
+                        () -> Definition.runCheck(definition.checks().get(number)), workers),
+                (good, error) -> thread.execute(() -> {
                     if (good != null) {
                         report(number, good);
                     }
@@ -174,16 +174,16 @@ final class AgentRegistration implements WatchLoopListener {
 
     private void report(int number, boolean good) {
         String path = "/v1/agent/check/" + (good ? "pass" : "fail") + "/" + Request.encoded(definition.checkId(number));
-        Futures.whenDone(new Calls(agent).begin(Request.put(path, ""), RetryPolicy.ALWAYS), (answer, failure) -> {
-            if (answer != null && answer.status() == 404) {
+        Futures.whenDone(new Calls(agent).begin(Request.put(path, ""), RetryPolicy.ALWAYS), (response, failure) -> {
+            if (response != null && response.status() == 404) {
                 register();
             }
         });
     }
 
     @Override
-    public void answered(AgentResponse answer) {
-        if (answer.status() == 404) {
+    public void onResponse(AgentResponse response) {
+        if (response.status() == 404) {
             register();
         }
     }
@@ -209,7 +209,7 @@ final class AgentRegistration implements WatchLoopListener {
 
     /** Deregisters the service from an unreachable agent once it is back. */
     void leaveLater() {
-        Futures.whenDone(leave(agent.limit()), (answer, failure) -> {
+        Futures.whenDone(leave(agent.limit()), (response, failure) -> {
             if (failure != null && !(Failures.unwrapped(failure) instanceof EndedException)) {
                 thread.after(SLOW_RETRY_DELAY, this::leaveLater);
             }

@@ -46,7 +46,7 @@ public record ClientNodes(Cluster cluster) implements Nodes {
 
     private void send(String node, Request request) {
         boolean found = AgentSearch.tryEach(cluster.agents(), agent -> {
-            Fields self = agent.callFine(Request.get("/v1/agent/self"), RetryPolicy.ALWAYS)
+            Fields self = agent.callExpectingSuccess(Request.get("/v1/agent/self"), RetryPolicy.ALWAYS)
                     .object()
                     .object("Config");
             boolean owner = self.text("NodeName").equals(node)

@@ -48,7 +48,7 @@ final class ClientRegistration implements Registration {
         this.definition = definition;
         this.number = cluster.agents().addresses().latest();
         this.home = new AgentRegistration(cluster, addresses().get(number), definition, false);
-        cluster.belongings().add(end);
+        cluster.resources().add(end);
         open.put(definition.id(), this);
         Futures.whenDone(home.first(), (done, refused) -> {
             if (refused == null) {
@@ -119,7 +119,7 @@ final class ClientRegistration implements Registration {
                 return;
             }
             closed = true;
-            Futures.whenDone(home.leave(DEREGISTER_TIMEOUT), (answer, failure) -> {
+            Futures.whenDone(home.leave(DEREGISTER_TIMEOUT), (response, failure) -> {
                 if (failure != null) {
                     LOG.log(
                             System.Logger.Level.WARNING,
@@ -134,7 +134,7 @@ final class ClientRegistration implements Registration {
 
     @Override
     public void close() {
-        cluster.belongings().remove(end);
+        cluster.resources().remove(end);
         open.remove(id(), this);
         if (!Thread.currentThread().equals(atShutdown)) {
             removeShutdownHook();

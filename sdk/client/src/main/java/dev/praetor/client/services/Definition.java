@@ -48,11 +48,11 @@ record Definition(Service service, String id, List<Check> checks) {
     }
 
     /** Returns whether each check passes, as far as this process knows. Runs user code. */
-    List<Boolean> look() {
-        return checks.stream().map(Definition::look).toList();
+    List<Boolean> runCheck() {
+        return checks.stream().map(Definition::runCheck).toList();
     }
 
-    static boolean look(Check check) {
+    static boolean runCheck(Check check) {
         try {
             return check.healthy().map(BooleanSupplier::getAsBoolean).orElse(true);
         } catch (RuntimeException e) {
@@ -63,7 +63,7 @@ record Definition(Service service, String id, List<Check> checks) {
     /**
      * Returns the body of the registration request.
      *
-     * @param results the result of {@link #look}
+     * @param results the result of {@link #runCheck}
      * @param again whether this is a re-registration; if so, all checks start as passing because the service is
      *     running
      */

@@ -41,8 +41,8 @@ public final class RealThread implements ClientThread, AutoCloseable {
         return () -> {
             try {
                 task.run();
-            } catch (RuntimeException | Error fault) {
-                LOG.log(System.Logger.Level.ERROR, "a client task failed", fault);
+            } catch (RuntimeException | Error error) {
+                LOG.log(System.Logger.Level.ERROR, "a client task failed", error);
             }
         };
     }

@@ -80,19 +80,19 @@ public final class PemFiles {
     }
 
     /** Trusts the CAs in the given files, or the JVM's CAs if there are no files. */
-    static X509TrustManager trust(List<Path> authorities) {
+    static X509TrustManager trust(List<Path> cas) {
         try {
             KeyStore store = empty();
-            for (Path file : authorities) {
+            for (Path file : cas) {
                 for (Certificate each : certificates(file)) {
                     store.setCertificateEntry("ca-" + store.size(), each);
                 }
             }
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(authorities.isEmpty() ? null : store);
+            trust.init(cas.isEmpty() ? null : store);
             return (X509TrustManager) trust.getTrustManagers()[0];
         } catch (IOException | GeneralSecurityException failure) {
-            throw new IllegalArgumentException(authorities + " cannot be used: " + failure, failure);
+            throw new IllegalArgumentException(cas + " cannot be used: " + failure, failure);
         }
     }
 

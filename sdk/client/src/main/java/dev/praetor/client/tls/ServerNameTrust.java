@@ -22,8 +22,8 @@ public final class ServerNameTrust extends X509ExtendedTrustManager {
     private final boolean verify;
 
     /** @param verify false to accept any certificate, as {@code CONSUL_HTTP_SSL_VERIFY=false} requests */
-    ServerNameTrust(X509TrustManager authorities, String serverName, boolean verify) {
-        this.authorities = authorities;
+    ServerNameTrust(X509TrustManager cas, String serverName, boolean verify) {
+        this.authorities = cas;
         this.serverName = serverName;
         this.verify = verify;
     }

@@ -50,9 +50,9 @@ public final class LastKnown {
 
         static @Nullable Entry of(@Nullable Object tree) {
             return tree instanceof Map<?, ?> map
-                            && map.get("answer") instanceof String answer
-                            && map.get("wanted") instanceof String wanted
-                    ? new Entry(answer, Instant.parse(wanted))
+                            && map.get("answer") instanceof String response
+                            && map.get("wanted") instanceof String expected
+                    ? new Entry(response, Instant.parse(expected))
                     : null;
         }
 
@@ -101,9 +101,9 @@ public final class LastKnown {
 
     /** Marks a query as watched and returns its cached response, or null if there is none. */
     @Nullable
-    AgentResponse begin(WatchQuery question) {
-        followed.add(question.target());
-        Entry entry = entries.get(question.target());
+    AgentResponse begin(WatchQuery request) {
+        followed.add(request.target());
+        Entry entry = entries.get(request.target());
         if (entry == null) {
             return null;
         }
@@ -113,17 +113,17 @@ public final class LastKnown {
     }
 
     /** Marks a query as no longer watched. */
-    void end(WatchQuery question) {
-        followed.remove(question.target());
-        entries.computeIfPresent(question.target(), (target, entry) -> new Entry(entry.answer, clock.instant()));
+    void end(WatchQuery request) {
+        followed.remove(request.target());
+        entries.computeIfPresent(request.target(), (target, entry) -> new Entry(entry.answer, clock.instant()));
     }
 
     /** Caches a response. */
-    void keep(WatchQuery question, AgentResponse answer) {
-        if (directory == null || !question.isCacheable()) {
+    void keep(WatchQuery request, AgentResponse response) {
+        if (directory == null || !request.isCacheable()) {
             return;
         }
-        entries.put(question.target(), new Entry(answer.status() == 200 ? answer.text() : "", clock.instant()));
+        entries.put(request.target(), new Entry(response.status() == 200 ? response.text() : "", clock.instant()));
         if (!due) {
             due = true;
             thread.after(WRITE_DELAY, () -> write(directory));

@@ -56,11 +56,11 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
      * @param listeners runs the listeners
      */
     public LiveWatch(
-            WatchLoops loops, WatchQuery question, Executor listeners, Decoder<T> decoder, Visibility visibility) {
+            WatchLoops loops, WatchQuery request, Executor listeners, Decoder<T> decoder, Visibility visibility) {
         this.decoder = decoder;
         this.visibility = visibility;
         this.listeners = listeners;
-        this.following = loops.follow(question, this);
+        this.following = loops.follow(request, this);
     }
 
     @Override
@@ -74,11 +74,11 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
     }
 
     @Override
-    public void answered(AgentResponse answer) {
+    public void onResponse(AgentResponse response) {
         decodingProblem = null;
         try {
-            T next = decoder.decode(answer, warning -> decodingProblem = warning);
-            accepted = answer;
+            T next = decoder.decode(response, warning -> decodingProblem = warning);
+            accepted = response;
             take(next, false);
         } catch (PraetorException unreadable) {
             decodingProblem = unreadable;
@@ -166,8 +166,8 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
         listeners.execute(() -> {
             try {
                 listener.accept(found);
-            } catch (RuntimeException fault) {
-                LOG.log(System.Logger.Level.WARNING, "a listener failed", fault);
+            } catch (RuntimeException error) {
+                LOG.log(System.Logger.Level.WARNING, "a listener failed", error);
             }
         });
     }

@@ -68,12 +68,12 @@ public final class WatchLoop {
      *
      * @param kept receives each changed response
      */
-    public WatchLoop(Agents agents, WatchQuery question, Backoff pace, BiConsumer<WatchQuery, AgentResponse> kept) {
+    public WatchLoop(Agents agents, WatchQuery request, Backoff pace, BiConsumer<WatchQuery, AgentResponse> kept) {
         this.agents = agents;
         this.permissions = new PermissionCheck(agents);
         this.thread = agents.thread();
         this.addresses = agents.addresses();
-        this.question = question;
+        this.question = request;
         this.contact = new Reachability(thread);
         this.allowance = new QueryRateLimiter(thread.nanoTime());
         this.pace = pace;
@@ -97,7 +97,7 @@ public final class WatchLoop {
         if (end != null) {
             follower.ended(end);
         } else if (latest != null && required(follower, latest).isEmpty()) {
-            follower.answered(latest);
+            follower.onResponse(latest);
         } else if (latest != null) {
             behind.add(follower);
             stop();
@@ -119,7 +119,7 @@ public final class WatchLoop {
     void recall(AgentResponse earlier) {
         if (latest == null) {
             latest = earlier;
-            notifyFollowers(follower -> follower.answered(earlier));
+            notifyFollowers(follower -> follower.onResponse(earlier));
         }
     }
 
@@ -148,22 +148,22 @@ public final class WatchLoop {
      * @param missing those of {@code checked} that the token lacks
      */
     private void send(Request request, Duration limit, Set<Permission> checked, Set<Permission> missing) {
-        await(agents.exchanges().send(addresses.get(address), request, limit), answer -> {
-            if (ServerFailure.isTemporary(request, answer)) {
-                failed(new ServerFailure(answer));
-            } else if (answer.status() == 403 || answer.status() == 500) {
+        await(agents.exchanges().send(addresses.get(address), request, limit), response -> {
+            if (ServerFailure.isTemporary(request, response)) {
+                failed(new ServerFailure(response));
+            } else if (response.status() == 403 || response.status() == 500) {
                 // Permissions are granted and datacenters join, so the query may succeed later.
-                warn(answer.refused(request));
-                failed(new IOException("status " + answer.status()));
-            } else if (answer.status() != 200 && answer.status() != 404) {
-                end(answer.refused(request));
-            } else if (isForeign(answer)) {
-                warn(answer.status() == 404 ? answer.refused(request) : answer.unreadable());
+                warn(response.refused(request));
+                failed(new IOException("status " + response.status()));
+            } else if (response.status() != 200 && response.status() != 404) {
+                end(response.refused(request));
+            } else if (isForeign(response)) {
+                warn(response.status() == 404 ? response.refused(request) : response.unreadable());
                 failed(new IOException("not an agent"));
-            } else if (hasNoLeader(answer) && (!request.has("stale") || answer.isEmpty())) {
+            } else if (hasNoLeader(response) && (!request.has("stale") || response.isEmpty())) {
                 failed(new IOException("no cluster leader"));
             } else {
-                verify(answer, checked, missing);
+                verify(response, checked, missing);
             }
         });
     }
@@ -184,14 +184,14 @@ public final class WatchLoop {
      * Checks the permissions that a filtered response depends on, then reads again. Without the second read, a
      * permission that was granted in between would vouch for a response that it did not apply to.
      */
-    private void verify(AgentResponse answer, Set<Permission> checked, Set<Permission> missing) {
-        if (!answer.saysTheSame(latest)) {
+    private void verify(AgentResponse response, Set<Permission> checked, Set<Permission> missing) {
+        if (!response.hasSameContent(latest)) {
             behind.addAll(followers);
         }
         Set<Permission> required = new HashSet<>();
-        behind.forEach(follower -> required.addAll(required(follower, answer)));
+        behind.forEach(follower -> required.addAll(required(follower, response)));
         if (checked.containsAll(required)) {
-            answered(answer, missing);
+            answered(response, missing);
         } else {
             await(
                     permissions.missing(question.plain(), required),
@@ -199,24 +199,24 @@ public final class WatchLoop {
         }
     }
 
-    private Set<Permission> required(WatchLoopListener follower, AgentResponse answer) {
-        return permissions.mayBeFiltered(answer) ? follower.required(answer) : Set.of();
+    private Set<Permission> required(WatchLoopListener follower, AgentResponse response) {
+        return permissions.mayBeFiltered(response) ? follower.required(response) : Set.of();
     }
 
     /** A proxy's own page must neither empty a list nor replace the last known data. */
-    private boolean isForeign(AgentResponse answer) {
+    private boolean isForeign(AgentResponse response) {
         return question.mark() == WatchQuery.Mark.INDEX
-                && !answer.hasQueryHeaders()
-                && (answer.status() == 404 || !(answer.json() instanceof List));
+                && !response.hasQueryHeaders()
+                && (response.status() == 404 || !(response.json() instanceof List));
     }
 
     /** A leaderless response must not empty a list. Streaming responses never report a leader, so they are exempt. */
-    private static boolean hasNoLeader(AgentResponse answer) {
-        return answer.header("x-consul-knownleader").equals("false")
-                && !answer.header("x-consul-query-backend").equals("streaming");
+    private static boolean hasNoLeader(AgentResponse response) {
+        return response.header("x-consul-knownleader").equals("false")
+                && !response.header("x-consul-query-backend").equals("streaming");
     }
 
-    private void answered(AgentResponse answer, Set<Permission> missing) {
+    private void answered(AgentResponse response, Set<Permission> missing) {
         contact.found();
         agents.contact().found();
         addresses.answered(address);
@@ -226,28 +226,28 @@ public final class WatchLoop {
         }
         problem = null;
         permanentFailures = 0;
-        mark = question.markOf(answer);
+        mark = question.markOf(response);
         next = thread.after(allowance.take(thread.nanoTime()), this::ask);
-        boolean changed = !answer.saysTheSame(latest) || !behind.isEmpty();
-        latest = answer;
-        notifyFollowers(follower -> deliver(follower, answer, missing));
+        boolean changed = !response.hasSameContent(latest) || !behind.isEmpty();
+        latest = response;
+        notifyFollowers(follower -> deliver(follower, response, missing));
         if (changed && behind.isEmpty()) {
-            kept.accept(question, answer);
+            kept.accept(question, response);
             agents.exchanges().metrics().report(metrics -> metrics.watchUpdated(question.name()));
         }
     }
 
-    private void deliver(WatchLoopListener follower, AgentResponse answer, Set<Permission> missing) {
+    private void deliver(WatchLoopListener follower, AgentResponse response, Set<Permission> missing) {
         if (!behind.contains(follower)) {
             return;
         }
         Set<Permission> lacking = new HashSet<>(missing);
         if (!lacking.isEmpty()) {
-            lacking.retainAll(required(follower, answer));
+            lacking.retainAll(required(follower, response));
         }
         if (lacking.isEmpty()) {
             behind.remove(follower);
-            follower.answered(answer);
+            follower.onResponse(response);
         } else {
             reportFailure();
             follower.warned(PermissionCheck.denied(lacking));

@@ -8,7 +8,7 @@ import java.util.Set;
 public interface WatchLoopListener {
 
     /** Called with the first response and with each response that differs from the previous one. */
-    void answered(AgentResponse answer);
+    void onResponse(AgentResponse response);
 
     /** Called with an error that the user should see. The loop continues. */
     void warned(PraetorException problem);

@@ -34,17 +34,17 @@ public final class WatchLoops implements AutoCloseable {
     /** One listener's subscription to a query. */
     public final class Following implements AutoCloseable {
 
-        private final WatchQuery question;
+        private final WatchQuery request;
         private final WatchLoopListener follower;
         private volatile @Nullable WatchLoop loop;
 
-        private Following(WatchQuery question, WatchLoopListener follower) {
-            this.question = question;
+        private Following(WatchQuery request, WatchLoopListener follower) {
+            this.request = request;
             this.follower = follower;
         }
 
         private void begin() {
-            WatchLoop found = loops.computeIfAbsent(question, WatchLoops.this::start);
+            WatchLoop found = loops.computeIfAbsent(request, WatchLoops.this::start);
             loop = found;
             found.add(follower);
         }
@@ -68,8 +68,8 @@ public final class WatchLoops implements AutoCloseable {
                 WatchLoop known = loop;
                 if (known != null && !known.remove(follower)) {
                     known.stop();
-                    if (loops.remove(question, known)) {
-                        lastKnown.end(question);
+                    if (loops.remove(request, known)) {
+                        lastKnown.end(request);
                     }
                 }
             });
@@ -77,8 +77,8 @@ public final class WatchLoops implements AutoCloseable {
     }
 
     /** Subscribes a listener to a query, starting a loop if necessary. */
-    public Following follow(WatchQuery question, WatchLoopListener follower) {
-        Following following = new Following(question, follower);
+    public Following follow(WatchQuery request, WatchLoopListener follower) {
+        Following following = new Following(request, follower);
         agents.thread().execute(following::begin);
         return following;
     }
@@ -93,9 +93,9 @@ public final class WatchLoops implements AutoCloseable {
         });
     }
 
-    private WatchLoop start(WatchQuery question) {
-        WatchLoop loop = new WatchLoop(agents, question, new Backoff(MAX_BACKOFF, random), lastKnown::keep);
-        AgentResponse earlier = lastKnown.begin(question);
+    private WatchLoop start(WatchQuery request) {
+        WatchLoop loop = new WatchLoop(agents, request, new Backoff(MAX_BACKOFF, random), lastKnown::keep);
+        AgentResponse earlier = lastKnown.begin(request);
         if (earlier != null) {
             agents.thread().after(agents.limit(), () -> loop.recall(earlier));
         }

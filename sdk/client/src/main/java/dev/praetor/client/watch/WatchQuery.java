@@ -56,12 +56,12 @@ public record WatchQuery(String target, Mark mark) {
      * otherwise respond immediately every time. An index that went backwards is used as is, since it belongs to the
      * state in the response.
      */
-    String markOf(AgentResponse answer) {
+    String markOf(AgentResponse response) {
         if (mark == Mark.HASH) {
-            return answer.header("x-consul-contenthash");
+            return response.header("x-consul-contenthash");
         }
         try {
-            long index = Long.parseUnsignedLong(answer.header("x-consul-index"));
+            long index = Long.parseUnsignedLong(response.header("x-consul-index"));
             return index == 0 ? "1" : Long.toUnsignedString(index);
         } catch (NumberFormatException none) {
             return "1";

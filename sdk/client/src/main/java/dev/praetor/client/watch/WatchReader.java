@@ -22,11 +22,11 @@ abstract class WatchReader<T> {
     private @Nullable PraetorException reason;
 
     /**
-     * @param wanted the initial demand, in values
+     * @param expected the initial demand, in values
      */
-    WatchReader(Executor executor, long wanted) {
+    WatchReader(Executor executor, long expected) {
         this.executor = executor;
-        this.wanted = wanted;
+        this.wanted = expected;
     }
 
     /** Consumes a value. Exceptions are logged. */
@@ -104,8 +104,8 @@ abstract class WatchReader<T> {
                 } else if (value != null) {
                     take(value.value());
                 }
-            } catch (RuntimeException fault) {
-                LOG.log(System.Logger.Level.WARNING, "a listener failed", fault);
+            } catch (RuntimeException error) {
+                LOG.log(System.Logger.Level.WARNING, "a listener failed", error);
             }
         }
     }

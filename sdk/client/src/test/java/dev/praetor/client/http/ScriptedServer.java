@@ -36,9 +36,9 @@ public final class ScriptedServer implements AutoCloseable {
         port = server.getLocalPort();
     }
 
-    private ServerSocket listen(int wanted) {
+    private ServerSocket listen(int expected) {
         try {
-            ServerSocket socket = new ServerSocket(wanted, 50, InetAddress.getLoopbackAddress());
+            ServerSocket socket = new ServerSocket(expected, 50, InetAddress.getLoopbackAddress());
             thread(() -> accept(socket));
             return socket;
         } catch (IOException noPort) {

@@ -55,7 +55,7 @@ final class SocketTransportTest {
     }
 
     private CompletableFuture<AgentResponse> respondWith(String raw) throws IOException {
-        CompletableFuture<AgentResponse> answer = transport.send(address, Request.put("/v1/kv/a", "body"), "secret");
+        CompletableFuture<AgentResponse> response = transport.send(address, Request.put("/v1/kv/a", "body"), "secret");
         try (SocketChannel connection = server.accept()) {
             String request = read(connection);
             while (!request.endsWith("body")) {
@@ -66,7 +66,7 @@ final class SocketTransportTest {
                     .contains("X-Consul-Token: secret\r\n", "Content-Length: 4\r\n");
             connection.write(ByteBuffer.wrap(raw.getBytes(StandardCharsets.UTF_8)));
         }
-        return answer;
+        return response;
     }
 
     @ParameterizedTest
@@ -84,9 +84,9 @@ final class SocketTransportTest {
                 "HTTP/1.0 200\r\nx-consul-index: 7\r\n\r\nhello"
             })
     void readsBodiesOfAllKinds(String raw) throws IOException {
-        AgentResponse answer = respondWith(raw).join();
-        assertThat(answer.text()).isEqualTo("hello");
-        assertThat(answer.header("x-consul-index")).isEqualTo("7");
+        AgentResponse response = respondWith(raw).join();
+        assertThat(response.text()).isEqualTo("hello");
+        assertThat(response.header("x-consul-index")).isEqualTo("7");
     }
 
     @ParameterizedTest
@@ -105,18 +105,18 @@ final class SocketTransportTest {
 
     @Test
     void cancellingClosesTheConnection() throws IOException {
-        CompletableFuture<AgentResponse> answer = transport.send(address, Request.get("/v1/kv/a"), "");
+        CompletableFuture<AgentResponse> response = transport.send(address, Request.get("/v1/kv/a"), "");
         try (SocketChannel connection = server.accept()) {
             assertThat(read(connection)).startsWith("GET /v1/kv/a");
-            answer.cancel(true);
+            response.cancel(true);
             assertThat(read(connection)).isEqualTo("the end");
         }
     }
 
     @Test
     void missingSocketIsAFailureBeforeSending() throws IOException {
-        CompletableFuture<AgentResponse> answer =
+        CompletableFuture<AgentResponse> response =
                 transport.send(Address.parse("unix://" + directory.resolve("none")), Request.get("/"), "");
-        assertThat(answer).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(NotSentException.class);
+        assertThat(response).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(NotSentException.class);
     }
 }

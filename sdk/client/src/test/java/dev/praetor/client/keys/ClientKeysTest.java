@@ -68,10 +68,10 @@ final class ClientKeysTest {
     void readsAValueWithItsIndex() throws InterruptedException {
         CompletableFuture<Versioned<Pool>> read =
                 fixture.calling(() -> keys.read(POOL).orElseThrow());
-        Asked asked = fixture.server.next();
-        assertThat(asked.method() + " " + asked.target()).isEqualTo("GET /v1/kv/app/pool");
-        assertThat(asked.headers()).containsEntry("x-consul-token", "secret");
-        asked.answer(200, 9, "[" + entry("app/pool", "{\"size\":8}", 7) + "]");
+        Asked requested = fixture.server.next();
+        assertThat(requested.method() + " " + requested.target()).isEqualTo("GET /v1/kv/app/pool");
+        assertThat(requested.headers()).containsEntry("x-consul-token", "secret");
+        requested.answer(200, 9, "[" + entry("app/pool", "{\"size\":8}", 7) + "]");
         assertThat(read.join()).isEqualTo(new Versioned<>(POOL, new Pool(8), 7));
     }
 
@@ -87,9 +87,9 @@ final class ClientKeysTest {
     @Test
     void listReturnsEmptyMapIfNoKeyMatches() throws InterruptedException {
         CompletableFuture<Map<String, String>> list = fixture.calling(() -> keys.list("a/"));
-        Asked asked = fixture.server.next();
-        assertThat(asked.target()).isEqualTo("/v1/kv/a/?recurse");
-        asked.answer(404, 9, "");
+        Asked requested = fixture.server.next();
+        assertThat(requested.target()).isEqualTo("/v1/kv/a/?recurse");
+        requested.answer(404, 9, "");
         assertThat(list.join()).isEmpty();
     }
 
@@ -124,9 +124,9 @@ final class ClientKeysTest {
     })
     void keyNamesAreEscaped(String key, String target) throws InterruptedException {
         CompletableFuture<?> read = fixture.calling(() -> keys.get(key));
-        Asked asked = fixture.server.next();
-        assertThat(asked.target()).isEqualTo(target);
-        asked.answer(404, 9, "");
+        Asked requested = fixture.server.next();
+        assertThat(requested.target()).isEqualTo(target);
+        requested.answer(404, 9, "");
         read.join();
     }
 
@@ -134,10 +134,10 @@ final class ClientKeysTest {
     void replaceReturnsFalseOnConflict() throws InterruptedException {
         Versioned<Pool> seen = new Versioned<>(POOL, new Pool(8), 7);
         CompletableFuture<Boolean> replaced = fixture.calling(() -> keys.replace(seen, new Pool(9)));
-        Asked asked = fixture.server.next();
-        assertThat(asked.method() + " " + asked.target() + " " + asked.body())
+        Asked requested = fixture.server.next();
+        assertThat(requested.method() + " " + requested.target() + " " + requested.body())
                 .isEqualTo("PUT /v1/kv/app/pool?cas=7 {\"size\":9}");
-        asked.answer(200, 9, "false");
+        requested.answer(200, 9, "false");
         assertThat(replaced.join()).isFalse();
     }
 
@@ -250,15 +250,16 @@ final class ClientKeysTest {
                     .commit();
             return true;
         });
-        Asked asked = fixture.server.next();
-        assertThat(asked.body())
+        Asked requested = fixture.server.next();
+        assertThat(requested.body())
                 .contains(
                         "\"Verb\":\"set\"",
                         "\"Value\":\"Yg==\"",
                         "\"Verb\":\"check-index\"",
                         "\"Index\":7",
                         "\"Verb\":\"delete\"");
-        asked.answer(409, "", "{\"Results\":null,\"Errors\":[{\"OpIndex\":1,\"What\":\"current modify index is 8\"}]}");
+        requested.answer(
+                409, "", "{\"Results\":null,\"Errors\":[{\"OpIndex\":1,\"What\":\"current modify index is 8\"}]}");
         assertThat(failure(call))
                 .isInstanceOf(RefusedException.class)
                 .hasMessage("Nothing was written: unchanged app/pool (current modify index is 8). Read the changed keys"
@@ -269,9 +270,9 @@ final class ClientKeysTest {
     @DisplayName("Cancelling the future of async closes its connection")
     void cancellingTheFutureClosesItsConnection() throws InterruptedException {
         CompletableFuture<?> call = fixture.calling(() -> keys.get("a"));
-        Asked asked = fixture.server.next();
+        Asked requested = fixture.server.next();
         call.cancel(true);
-        asked.awaitClosed();
+        requested.awaitClosed();
     }
 
     @Test
@@ -279,9 +280,9 @@ final class ClientKeysTest {
     void datacenterViewAddsDcParameterAndHidesToken() throws InterruptedException {
         CompletableFuture<?> call =
                 fixture.calling(() -> fixture.client.datacenter("dc2").keys().get("a"));
-        Asked asked = fixture.server.next();
-        assertThat(asked.target()).isEqualTo("/v1/kv/a?dc=dc2");
-        asked.answer(404, 9, "");
+        Asked requested = fixture.server.next();
+        assertThat(requested.target()).isEqualTo("/v1/kv/a?dc=dc2");
+        requested.answer(404, 9, "");
         call.join();
         assertThat(fixture.client.toString()).contains(fixture.server.url()).doesNotContain("secret");
     }
@@ -302,9 +303,9 @@ final class ClientKeysTest {
     @Test
     void closingClientAbortsPendingCalls() throws InterruptedException {
         CompletableFuture<?> call = fixture.calling(() -> keys.get("a"));
-        Asked asked = fixture.server.next();
+        Asked requested = fixture.server.next();
         fixture.client.close();
-        asked.awaitClosed();
+        requested.awaitClosed();
         assertThat(failure(call)).isInstanceOf(EndedException.class);
         assertThatExceptionOfType(EndedException.class).isThrownBy(() -> keys.get("a"));
     }

@@ -90,28 +90,28 @@ final class SessionTest {
 
     @Test
     void leaderIsInterruptedOnLossAndRunsAgainWhenReelected() throws Exception {
-        BlockingQueue<String> told = new LinkedBlockingQueue<>();
+        BlockingQueue<String> notified = new LinkedBlockingQueue<>();
         AutoCloseable candidate = fixture.client.locks().lead("job", lock -> {
-            told.add("leads");
+            notified.add("leads");
             try {
                 new CountDownLatch(1).await();
             } catch (InterruptedException inDoubt) {
-                told.add("held: " + lock.isHeld());
+                notified.add("held: " + lock.isHeld());
             }
         });
         grant();
-        assertThat(told.poll(60, TimeUnit.SECONDS)).isEqualTo("leads");
+        assertThat(notified.poll(60, TimeUnit.SECONDS)).isEqualTo("leads");
         fixture.thread.push(Duration.ofSeconds(5));
         fixture.server.next().answer(404, "", "Session id 's1' not found");
-        assertThat(told.poll(60, TimeUnit.SECONDS)).isEqualTo("held: false");
+        assertThat(notified.poll(60, TimeUnit.SECONDS)).isEqualTo("held: false");
         Asked release = fixture.server.next();
         assertThat(release.target()).isEqualTo("/v1/kv/job?release=s1");
         release.answer(200, "", "false");
         fixture.server.next().answer(200, "", "true");
         grant();
-        assertThat(told.poll(60, TimeUnit.SECONDS)).isEqualTo("leads");
+        assertThat(notified.poll(60, TimeUnit.SECONDS)).isEqualTo("leads");
         fixture.server.close();
         candidate.close();
-        assertThat(told.poll(60, TimeUnit.SECONDS)).isEqualTo("held: true");
+        assertThat(notified.poll(60, TimeUnit.SECONDS)).isEqualTo("held: true");
     }
 }

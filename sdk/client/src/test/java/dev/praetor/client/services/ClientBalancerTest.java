@@ -121,11 +121,11 @@ final class ClientBalancerTest {
     void noInstanceErrorListsRegisteredServices() throws InterruptedException {
         fixture.server.next().answer(200, 7, "[]");
         CompletableFuture<Instance> next = fixture.calling(orders::next);
-        Asked asked = fixture.server.next();
-        while (!asked.target().equals("/v1/catalog/services")) {
-            asked = fixture.server.next();
+        Asked requested = fixture.server.next();
+        while (!requested.target().equals("/v1/catalog/services")) {
+            requested = fixture.server.next();
         }
-        asked.answer(200, 7, "{\"consul\":[],\"order\":[]}");
+        requested.answer(200, 7, "{\"consul\":[],\"order\":[]}");
         assertThat(next)
                 .failsWithin(Duration.ofSeconds(60))
                 .withThrowableThat()

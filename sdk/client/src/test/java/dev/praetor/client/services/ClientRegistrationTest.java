@@ -36,15 +36,15 @@ final class ClientRegistrationTest {
     void defaultHeartbeatCheckStartsPassing() throws InterruptedException {
         CompletableFuture<Registration> registered =
                 register(Service.named("worker").id("w1").tag("v2").meta("a", "b"));
-        Asked asked = fixture.server.next();
-        assertThat(asked.method() + " " + asked.target())
+        Asked requested = fixture.server.next();
+        assertThat(requested.method() + " " + requested.target())
                 .isEqualTo("PUT /v1/agent/service/register?replace-existing-checks=true");
-        assertThat(asked.body())
+        assertThat(requested.body())
                 .isEqualTo(
                         "{\"ID\":\"w1\",\"Name\":\"worker\",\"Port\":0,\"Address\":\"\",\"Tags\":[\"v2\"],\"Meta\":{\"a\":\"b\"},"
                             + "\"Checks\":[{\"CheckID\":\"service:w1:0\",\"Name\":\"heartbeat\",\"DeregisterCriticalServiceAfter\":\"1m\","
                             + "\"TTL\":\"12s\",\"Status\":\"passing\"}]}");
-        asked.answer(200, "", "");
+        requested.answer(200, "", "");
         assertThat(registered.join().id()).isEqualTo("w1");
     }
 
@@ -133,13 +133,13 @@ final class ClientRegistrationTest {
             other.next().answer(200, "X-Consul-ContentHash: abc\r\n", "{}");
 
             fixture.server.restart();
-            Asked asked = whileTimePasses(fixture.server);
-            while (asked.target().startsWith("/v1/agent/check/pass/")) {
+            Asked requested = whileTimePasses(fixture.server);
+            while (requested.target().startsWith("/v1/agent/check/pass/")) {
                 // A heartbeat that was already in flight.
-                asked.answer(200, "", "");
-                asked = whileTimePasses(fixture.server);
+                requested.answer(200, "", "");
+                requested = whileTimePasses(fixture.server);
             }
-            assertThat(asked.target()).isEqualTo("/v1/agent/service/deregister/w1");
+            assertThat(requested.target()).isEqualTo("/v1/agent/service/deregister/w1");
         }
     }
 

@@ -37,13 +37,13 @@ final class LastKnownTest {
         thread.close();
     }
 
-    private void respond(WatchQuery question, String text) {
-        known.keep(question, new AgentResponse(200, Map.of(), text.getBytes(StandardCharsets.UTF_8)));
+    private void respond(WatchQuery request, String text) {
+        known.keep(request, new AgentResponse(200, Map.of(), text.getBytes(StandardCharsets.UTF_8)));
         thread.push(Duration.ofSeconds(1));
     }
 
-    private static String text(AgentResponse answer) {
-        return answer == null ? "nothing" : answer.text();
+    private static String text(AgentResponse response) {
+        return response == null ? "nothing" : response.text();
     }
 
     private void followBoth() {

@@ -60,23 +60,23 @@ final class LiveWatchTest {
     @Test
     void listenerGetsCurrentValueAndNoDuplicates() throws InterruptedException {
         Watch<Optional<String>> watch = fixture.client.keys().watch("a");
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
         respond("one", 1);
         watch.current();
-        watch.onChange(value -> heard.add(value.orElse("none")));
-        assertThat(heard.poll(60, TimeUnit.SECONDS)).isEqualTo("one");
+        watch.onChange(value -> received.add(value.orElse("none")));
+        assertThat(received.poll(60, TimeUnit.SECONDS)).isEqualTo("one");
         respond("one", 2);
         respond("two", 3);
-        assertThat(heard.poll(60, TimeUnit.SECONDS)).isEqualTo("two");
+        assertThat(received.poll(60, TimeUnit.SECONDS)).isEqualTo("two");
     }
 
     @Test
     void slowListenerGetsTheNewestValueNext() throws InterruptedException {
         Watch<Optional<String>> watch = fixture.client.keys().watch("a");
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
         CountDownLatch slow = new CountDownLatch(1);
         watch.onChange(value -> {
-            heard.add(value.orElseThrow());
+            received.add(value.orElseThrow());
             try {
                 slow.await();
             } catch (InterruptedException interrupted) {
@@ -84,12 +84,12 @@ final class LiveWatchTest {
             }
         });
         respond("one", 1);
-        assertThat(heard.poll(60, TimeUnit.SECONDS)).isEqualTo("one");
+        assertThat(received.poll(60, TimeUnit.SECONDS)).isEqualTo("one");
         respond("two", 2);
         respond("three", 3);
         await().until(() -> watch.current().orElseThrow().equals("three"));
         slow.countDown();
-        assertThat(heard.poll(60, TimeUnit.SECONDS)).isEqualTo("three");
+        assertThat(received.poll(60, TimeUnit.SECONDS)).isEqualTo("three");
     }
 
     @Test

@@ -64,11 +64,12 @@ final class OutageTest {
                 new Reachability(thread),
                 Duration.ofSeconds(5));
         Backoff pace = new Backoff(Duration.ofSeconds(20), new Random(Long.getLong("praetor.seed", 1)));
-        loop = new WatchLoop(agents, new WatchQuery("/v1/kv/a", WatchQuery.Mark.INDEX), pace, (question, answer) -> {});
+        loop = new WatchLoop(
+                agents, new WatchQuery("/v1/kv/a", WatchQuery.Mark.INDEX), pace, (request, response) -> {});
         thread.execute(() -> loop.add(new WatchLoopListener() {
             @Override
-            public void answered(AgentResponse answer) {
-                responses.add(answer.text());
+            public void onResponse(AgentResponse response) {
+                responses.add(response.text());
             }
 
             @Override

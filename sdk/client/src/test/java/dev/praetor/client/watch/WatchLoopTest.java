@@ -69,7 +69,7 @@ final class WatchLoopTest {
             agents,
             new WatchQuery("/v1/kv/a", WatchQuery.Mark.INDEX),
             new Backoff(LONGEST_PAUSE, new Random(1)),
-            (question, answer) -> {});
+            (request, response) -> {});
 
     @AfterEach
     void close() {
@@ -82,8 +82,8 @@ final class WatchLoopTest {
         thread.execute(() -> {
             loop.add(new WatchLoopListener() {
                 @Override
-                public void answered(AgentResponse answer) {
-                    events.add(answer.status() + " " + answer.text());
+                public void onResponse(AgentResponse response) {
+                    events.add(response.status() + " " + response.text());
                 }
 
                 @Override

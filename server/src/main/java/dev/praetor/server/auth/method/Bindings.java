@@ -134,7 +134,7 @@ public final class Bindings {
 
         private Grants.TemplatedPolicy templatedPolicy(BindingRule rule) throws MethodException {
             String template = rule.bindName();
-            if (!templates.exist(template)) {
+            if (!templates.exists(template)) {
                 throw new MethodException(
                         "Bind name for templated-policy bind type does not match existing template name: " + template);
             }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** The policy templates available to binding rules. */
 public interface Templates {
 
-    boolean exist(String name);
+    boolean exists(String name);
 
     /**
      * Validates the variable of an existing template.

@@ -10,7 +10,7 @@ enum PolicyTemplates implements Templates {
     INSTANCE;
 
     @Override
-    public boolean exist(String name) {
+    public boolean exists(String name) {
         return PolicyTemplate.of(name) != null;
     }
 

@@ -55,11 +55,11 @@ final class AwsMethodTest {
     }
 
     private void respondAsSts(String xml) {
-        aws.response("/", 200, "text/xml", xml);
+        aws.respond("/", 200, "text/xml", xml);
     }
 
     private void respondWithRole(String arn, String id) {
-        aws.response(
+        aws.respond(
                 "/iam",
                 200,
                 "text/xml",
@@ -131,7 +131,7 @@ final class AwsMethodTest {
 
     @Test
     void keepsPathAndQueryThatWereSigned() throws MethodException {
-        aws.response("/base/p/a%20th?x=1&y=%2f", 403, "text/xml", "<e/>");
+        aws.respond("/base/p/a%20th?x=1&y=%2f", 403, "text/xml", "<e/>");
         AuthMethod method = method(Map.of("STSEndpoint", aws.url() + "/base/"));
 
         assertThatThrownBy(() -> method.login(
@@ -150,7 +150,7 @@ final class AwsMethodTest {
 
     @Test
     void followsNoRedirect() throws MethodException {
-        aws.response(
+        aws.respond(
                 "/",
                 new SmallServer.Given(
                         307, Map.of("Content-Type", "text/xml", "Location", signedFor.url() + "/"), "<moved/>"));
@@ -280,7 +280,7 @@ final class AwsMethodTest {
     @Test
     void rejectsMalformedResponses() throws MethodException {
         AuthMethod method = method(Map.of());
-        aws.response("/", 200, "application/xml", "<x/>");
+        aws.respond("/", 200, "application/xml", "<x/>");
         assertThatThrownBy(() -> method.login(token(""))).hasMessage("response body is invalid");
         for (String xml : List.of("nope", "<x/>", "<GetCallerIdentityResponse>")) {
             respondAsSts(xml);
@@ -295,7 +295,7 @@ final class AwsMethodTest {
 
     @Test
     void retriesUpToMaxRetries() throws MethodException {
-        aws.response("/", 503, "text/xml", "<busy/>");
+        aws.respond("/", 503, "text/xml", "<busy/>");
 
         assertThatThrownBy(() -> method(Map.of("MaxRetries", 1)).login(token("")))
                 .hasMessage("error making request: POST " + aws.url() + "/ giving up after 2 attempt(s)");
@@ -349,11 +349,11 @@ final class AwsMethodTest {
         assertThatThrownBy(() -> detailed().login(token))
                 .hasMessage("IAM principal arn:aws:iam::1234567890:role/else/my-role is not trusted");
 
-        aws.response("/iam", 200, "text/xml", "<GetUserResponse/>");
+        aws.respond("/iam", 200, "text/xml", "<GetUserResponse/>");
         assertThatThrownBy(() -> detailed().login(token))
                 .hasMessage("error parsing IAM response: expected element type <GetRoleResponse> but have "
                         + "<GetUserResponse>");
-        aws.response("/iam", 200, "text/xml", "<GetRoleResponse/>");
+        aws.respond("/iam", 200, "text/xml", "<GetRoleResponse/>");
         assertThatThrownBy(() -> detailed().login(token))
                 .hasMessage("error parsing IAM response: received 0 identities in GetRole response but expected 1");
     }

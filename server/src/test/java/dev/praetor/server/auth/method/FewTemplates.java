@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 final class FewTemplates implements Templates {
 
     @Override
-    public boolean exist(String name) {
+    public boolean exists(String name) {
         return name.equals("builtin/service") || name.equals("builtin/dns");
     }
 

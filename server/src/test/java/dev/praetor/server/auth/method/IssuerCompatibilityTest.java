@@ -82,7 +82,7 @@ final class IssuerCompatibilityTest {
 
     @Test
     void acceptsTheMediaTypeOfKubernetes() throws MethodException {
-        server.response(
+        server.respond(
                 "/keys",
                 request -> request.headers().getFirst("Accept").contains("*/*")
                         ? new Given(200, Map.of("Content-Type", "application/jwk-set+json"), KEYS)
@@ -93,8 +93,8 @@ final class IssuerCompatibilityTest {
 
     @Test
     void followsRelativeRedirects() throws MethodException {
-        server.response("/a/b/old", new Given(302, Map.of("Location", "new"), ""));
-        server.response("/a/b/new", new Given(308, Map.of("Location", "../../keys"), ""));
+        server.respond("/a/b/old", new Given(302, Map.of("Location", "new"), ""));
+        server.respond("/a/b/new", new Given(308, Map.of("Location", "../../keys"), ""));
 
         assertLogsIn(method("JWKSURL", server.url() + "/a/b/old"), TOKEN);
     }
@@ -110,19 +110,19 @@ final class IssuerCompatibilityTest {
     void decompressesKeysUpToTheLimit() throws Exception {
         String url = server.url() + "/keys";
         String largest = KEYS + " ".repeat(WebResponse.MAX_BODY_BYTES - KEYS.length());
-        server.response("/keys", gzipped(largest.getBytes(UTF_8)));
+        server.respond("/keys", gzipped(largest.getBytes(UTF_8)));
         assertLogsIn(method("JWKSURL", url), TOKEN);
 
-        server.response("/keys", gzipped((largest + " ").getBytes(UTF_8)));
+        server.respond("/keys", gzipped((largest + " ").getBytes(UTF_8)));
         assertThatThrownBy(() -> method("JWKSURL", url)).hasMessageEndingWith("more than 1048576 bytes");
 
-        server.response("/keys", new Given(200, Map.of("Content-Encoding", "gzip"), KEYS));
+        server.respond("/keys", new Given(200, Map.of("Content-Encoding", "gzip"), KEYS));
         assertThatThrownBy(() -> method("JWKSURL", url)).hasMessageEndingWith("gzip: invalid response body");
     }
 
     @Test
     void quotesOnlyTheStartOfALargeErrorPage() {
-        server.response("/keys", 500, "text/html", "x".repeat(500_000));
+        server.respond("/keys", 500, "text/html", "x".repeat(500_000));
 
         assertThatThrownBy(() -> method("JWKSURL", server.url() + "/keys"))
                 .hasMessageEndingWith("Error " + "x".repeat(1024) + "...");
@@ -132,8 +132,8 @@ final class IssuerCompatibilityTest {
     void sendsThePasswordOfTheUrlOnlyToItsOrigin() throws Exception {
         try (SmallServer other = SmallServer.start()) {
             other.respondJson("/keys", KEYS);
-            server.response("/first", new Given(302, Map.of("Location", server.url() + "/second"), ""));
-            server.response("/second", new Given(302, Map.of("Location", other.url() + "/keys"), ""));
+            server.respond("/first", new Given(302, Map.of("Location", server.url() + "/second"), ""));
+            server.respond("/second", new Given(302, Map.of("Location", other.url() + "/keys"), ""));
 
             assertLogsIn(method("JWKSURL", server.url().replace("//", "//u:p%2F+ä@") + "/first"), TOKEN);
 
@@ -219,7 +219,7 @@ final class IssuerCompatibilityTest {
     @ParameterizedTest
     @CsvSource({"public, 300", "'public, Max-Age=60', 60", "max-age=0, 1", "no-store, 1", "max-age=99999999999, 3600"})
     void stopsTrustingAWithdrawnKeyWhenTheCacheExpires(String cacheControl, int seconds) throws MethodException {
-        server.response("/keys", new Given(200, Map.of("Cache-Control", cacheControl), KEYS));
+        server.respond("/keys", new Given(200, Map.of("Cache-Control", cacheControl), KEYS));
         AuthMethod method = method("JWKSURL", server.url() + "/keys");
         server.respondJson("/keys", "{\"keys\":[]}");
 
@@ -232,7 +232,7 @@ final class IssuerCompatibilityTest {
     @Test
     void keepsExpiredKeysWhileTheIssuerIsDown() throws MethodException {
         AuthMethod method = method("JWKSURL", server.url() + "/keys");
-        server.response("/keys", 503, "", "down");
+        server.respond("/keys", 503, "", "down");
         clock.advance(Duration.ofHours(2));
 
         assertLogsIn(method, TOKEN);

@@ -40,7 +40,7 @@ final class KubernetesMethodTest {
     }
 
     private void review(String status) {
-        server.response(
+        server.respond(
                 REVIEWS,
                 201,
                 "application/json",
@@ -164,14 +164,14 @@ final class KubernetesMethodTest {
                         + " value",
             })
     void reportsApiServerErrors(int code, String body, String text) {
-        server.response(REVIEWS, code, "application/json", body.replace('\'', '"'));
+        server.respond(REVIEWS, code, "application/json", body.replace('\'', '"'));
 
         assertThatThrownBy(() -> method(server.url()).login(TOKEN)).hasMessage(text);
     }
 
     @Test
     void reportsAMissingServiceAccount() {
-        server.response(
+        server.respond(
                 ACCOUNT,
                 404,
                 "application/json",

@@ -80,8 +80,8 @@ final class KubernetesRetryTest {
     @ParameterizedTest
     @ValueSource(ints = {429, 503})
     void waitsAndRetriesBothRequests(int code) throws MethodException {
-        server.response(REVIEWS, request -> server.requested().size() == 1 ? busy(code, "2") : REVIEW);
-        server.response(
+        server.respond(REVIEWS, request -> server.requested().size() == 1 ? busy(code, "2") : REVIEW);
+        server.respond(
                 ACCOUNT, request -> server.requested().size() == 3 ? busy(code, "3") : new Given(200, Map.of(), "{}"));
 
         assertThat(login()).isEqualTo("demo");
@@ -91,7 +91,7 @@ final class KubernetesRetryTest {
     @ParameterizedTest
     @CsvSource({"429, 0, 11", "429, 8, 3", "503, 3600, 1", "429, soon, 1", "429, -1, 1", "403, 1, 1"})
     void givesUpWithTheErrorOfTheServer(int code, String seconds, int requests) {
-        server.response(REVIEWS, busy(code, seconds));
+        server.respond(REVIEWS, busy(code, seconds));
 
         assertThatThrownBy(this::login).hasMessage("busy");
         assertThat(server.requested()).hasSize(requests);
@@ -100,8 +100,8 @@ final class KubernetesRetryTest {
     @ParameterizedTest
     @ValueSource(ints = {307, 308})
     void repeatsTheRequestAfterARedirect(int code) throws MethodException {
-        server.response(REVIEWS, new Given(code, Map.of("Location", "/moved"), ""));
-        server.response("/moved", REVIEW);
+        server.respond(REVIEWS, new Given(code, Map.of("Location", "/moved"), ""));
+        server.respond("/moved", REVIEW);
 
         assertThat(login()).isEqualTo("demo");
         Received repeated = server.requested().get(1);
@@ -114,7 +114,7 @@ final class KubernetesRetryTest {
     void sendsNoTokenToAnotherServer() throws Exception {
         try (SmallServer other = SmallServer.start(AUTHORITY)) {
             for (String origin : List.of(other.url(), server.url().replace("https:", "http:"))) {
-                server.response(REVIEWS, new Given(307, Map.of("Location", origin + REVIEWS), ""));
+                server.respond(REVIEWS, new Given(307, Map.of("Location", origin + REVIEWS), ""));
 
                 assertThatThrownBy(this::login).hasMessageContaining("not following the redirect to " + origin);
             }

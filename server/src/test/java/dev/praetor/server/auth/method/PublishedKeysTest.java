@@ -85,7 +85,7 @@ final class PublishedKeysTest {
                 .hasMessage("error verifying token: failed to verify id token signature");
         assertThat(server.requested()).hasSize(3);
 
-        server.response(KEYS, 500, "", "down");
+        server.respond(KEYS, 500, "", "down");
         assertThatCode(() -> method.login(good)).doesNotThrowAnyException();
         assertThatThrownBy(() -> method.login(FIRST.token("{'exp':" + NOW + "}", "third")))
                 .hasMessage("error verifying token: fetching keys oidc: get keys failed: "
@@ -103,8 +103,8 @@ final class PublishedKeysTest {
 
     @Test
     void followsRedirectsToKeys() throws MethodException {
-        server.response("/old", new SmallServer.Given(302, Map.of("Location", KEYS), ""));
-        server.response("/loop", new SmallServer.Given(302, Map.of("Location", "/loop"), ""));
+        server.respond("/old", new SmallServer.Given(302, Map.of("Location", KEYS), ""));
+        server.respond("/loop", new SmallServer.Given(302, Map.of("Location", "/loop"), ""));
 
         assertThatCode(() -> method(Map.of("JWKSURL", server.url() + "/old"))).doesNotThrowAnyException();
         assertThatThrownBy(() -> method(Map.of("JWKSURL", server.url() + "/loop")))
@@ -118,7 +118,7 @@ final class PublishedKeysTest {
                 .hasMessage(begin + "get keys failed: 404 Not Found nothing here");
         assertThatThrownBy(() -> method(Map.of("JWKSURL", "xx")))
                 .hasMessage(begin + "get keys failed Get \"xx\": unsupported protocol scheme \"\"");
-        server.response(KEYS, 200, "text/plain", "x");
+        server.respond(KEYS, 200, "text/plain", "x");
         assertThatThrownBy(this::published)
                 .hasMessage(
                         begin + "failed to decode keys: expected Content-Type = application/json, got \"text/plain\": "
@@ -251,11 +251,11 @@ final class PublishedKeysTest {
                 .hasMessage(begin + "oidc: failed to decode provider discovery object: got Content-Type = "
                         + "application/json, but could not unmarshal as JSON: json: cannot unmarshal number into Go "
                         + "struct field providerJSON.issuer of type string");
-        server.response(DOCUMENT, 200, "text/html", "<html>");
+        server.respond(DOCUMENT, 200, "text/html", "<html>");
         assertThatThrownBy(() -> discovered(Map.of()))
                 .hasMessage(begin + "oidc: failed to decode provider discovery object: expected Content-Type = "
                         + "application/json, got \"text/html\": invalid character '<' looking for beginning of value");
-        server.response(DOCUMENT, 503, "", "busy");
+        server.respond(DOCUMENT, 503, "", "busy");
         assertThatThrownBy(() -> discovered(Map.of())).hasMessage(begin + "503 Service Unavailable: busy");
         assertThatThrownBy(() -> method(Map.of("OIDCDiscoveryURL", "xx")))
                 .hasMessage(begin + "Get \"xx/.well-known/openid-configuration\": unsupported protocol scheme \"\"");

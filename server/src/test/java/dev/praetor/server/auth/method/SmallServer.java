@@ -38,7 +38,7 @@ final class SmallServer implements AutoCloseable {
 
     private SmallServer(HttpServer server) {
         this.server = server;
-        server.createContext("/", this::response);
+        server.createContext("/", this::respond);
         server.start();
     }
 
@@ -64,27 +64,27 @@ final class SmallServer implements AutoCloseable {
     }
 
     /** Sets the response for a path. Other paths return 404. */
-    void response(String path, int code, String type, String body) {
-        response(path, new Given(code, type.isEmpty() ? Map.of() : Map.of("Content-Type", type), body));
+    void respond(String path, int code, String type, String body) {
+        respond(path, new Given(code, type.isEmpty() ? Map.of() : Map.of("Content-Type", type), body));
     }
 
-    void response(String path, Given given) {
-        response(path, request -> given);
+    void respond(String path, Given given) {
+        respond(path, request -> given);
     }
 
-    void response(String path, Function<Received, Given> handler) {
+    void respond(String path, Function<Received, Given> handler) {
         responses.put(path, handler);
     }
 
     void respondJson(String path, String body) {
-        response(path, 200, "application/json", body);
+        respond(path, 200, "application/json", body);
     }
 
     List<Received> requested() {
         return requested;
     }
 
-    private void response(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         try (exchange) {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             String path = exchange.getRequestURI().toString();

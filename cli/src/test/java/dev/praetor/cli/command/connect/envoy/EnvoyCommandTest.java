@@ -20,13 +20,13 @@ class EnvoyCommandTest {
         """;
 
     private final FakeAgent agent = new FakeAgent()
-            .response("GET /v1/agent/services", "{\"p\": " + SIDECAR + "}")
-            .response("GET /v1/agent/service/p", SIDECAR)
-            .response("GET /v1/agent/service/web1", "{\"ID\": \"web1\"}")
-            .response(
+            .respond("GET /v1/agent/services", "{\"p\": " + SIDECAR + "}")
+            .respond("GET /v1/agent/service/p", SIDECAR)
+            .respond("GET /v1/agent/service/web1", "{\"ID\": \"web1\"}")
+            .respond(
                     "GET /v1/catalog/node-services/n",
                     "{\"Node\": {\"Datacenter\": \"dc8\"}, \"Services\": [" + SIDECAR + "]}")
-            .response(
+            .respond(
                     "GET /v1/agent/self", "{\"xDS\": {\"Port\": 7502, \"Ports\": {\"Plaintext\": 7502, \"TLS\": -1}}}");
 
     @TempDir
@@ -54,7 +54,7 @@ class EnvoyCommandTest {
 
     @Test
     void prefersTheTlsPortGivenACaAndCopiesOnlyCertificates() throws IOException {
-        agent.response(
+        agent.respond(
                 "GET /v1/agent/self", "{\"xDS\": {\"Port\": 7503, \"Ports\": {\"Plaintext\": 7502, \"TLS\": 7503}}}");
         Path ca = Files.writeString(
                 directory.resolve("ca.pem"), "secret\n-----BEGIN CERTIFICATE-----\nQQ==\n-----END CERTIFICATE-----");
@@ -62,13 +62,13 @@ class EnvoyCommandTest {
                 .contains("\"port_value\": 7503", "QQ==")
                 .doesNotContain("secret");
         assertThat(envoy("-proxy-id p -bootstrap").out()).contains("\"port_value\": 7502");
-        agent.response("GET /v1/agent/self", "{\"xDS\": {\"Ports\": {\"Plaintext\": -1, \"TLS\": 7503}}}");
+        agent.respond("GET /v1/agent/self", "{\"xDS\": {\"Ports\": {\"Plaintext\": -1, \"TLS\": 7503}}}");
         assertThat(envoy("-proxy-id p -bootstrap").error()).contains("will not verify");
     }
 
     @Test
     void fallsBackToTheDefaultPortWithoutAgentRead() {
-        agent.response("GET /v1/agent/self", 403, "Permission denied");
+        agent.respond("GET /v1/agent/self", 403, "Permission denied");
         FakeAgent.Ended ended = envoy("-proxy-id p -bootstrap");
         assertThat(ended.out()).contains("\"port_value\": 8502");
         assertThat(ended.error()).contains("agent:read");

@@ -65,12 +65,12 @@ class RedirectTrafficCommandTest {
     @Test
     void readsPortsFromTheRegistration() throws ClientException {
         try (FakeAgent agent = new FakeAgent()) {
-            agent.response("GET /v1/agent/service/p", """
+            agent.respond("GET /v1/agent/service/p", """
                 {"Kind": "connect-proxy", "Port": 1, "Proxy": {"DestinationServiceName": "web", "DestinationServiceID": "w",
                  "Config": {"bind_port": "2", "envoy_stats_bind_addr": "0.0.0.0:4"}, "TransparentProxy": {"OutboundListenerPort": 3},
                  "Expose": {"Checks": true, "Paths": [{"ListenerPort": 5}]}}}\
                 """);
-            agent.response("GET /v1/health/checks/web", """
+            agent.respond("GET /v1/health/checks/web", """
                 [{"ServiceID": "w", "ExposedPort": 6}, {"ServiceID": "w"}, {"ServiceID": "other", "ExposedPort": 9}]\
                 """);
             assertThat(commands("-proxy-uid 7 -proxy-id p -http-addr " + agent.address()))

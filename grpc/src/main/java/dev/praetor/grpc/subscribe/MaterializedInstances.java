@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * The client side of a subscription: a service's instances, materialized from the server's events (wire-grpc.md section
  * 5.1). Not thread-safe.
  */
-public final class FollowedInstances {
+public final class MaterializedInstances {
 
     /** The identity of an instance, ordered as in query results. */
     private record Key(String node, String serviceId) {

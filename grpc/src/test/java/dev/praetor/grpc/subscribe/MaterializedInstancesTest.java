@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a client applies events from Consul 1.21.4 and from Praetor. */
-final class FollowedInstancesTest {
+final class MaterializedInstancesTest {
 
     private static final long SEED = Long.getLong("praetor.seed", 1);
 
@@ -81,7 +81,7 @@ final class FollowedInstancesTest {
             if (message.fromClient() || message.end() || !message.body().containsKey("ServiceHealth")) {
                 continue;
             }
-            FollowedInstances known = new FollowedInstances();
+            MaterializedInstances known = new MaterializedInstances();
             known.apply(message.bytes());
             byte[] again = first(EventWriter.snapshot(known.index(), known.instances()));
             assertThat(UnknownFieldSet.parseFrom(again).toString())
@@ -91,7 +91,7 @@ final class FollowedInstancesTest {
 
     @Test
     void everyFieldRoundTrips() {
-        FollowedInstances known = new FollowedInstances();
+        MaterializedInstances known = new MaterializedInstances();
         known.apply(first(EventWriter.snapshot(7, List.of(everything()))));
         assertThat(json(known.instances().getFirst())).isEqualTo(json(everything()));
     }
@@ -99,7 +99,7 @@ final class FollowedInstancesTest {
     @Test
     void publishesChangesAfterEndOfSnapshot() {
         CheckServiceNode instance = everything();
-        FollowedInstances known = new FollowedInstances();
+        MaterializedInstances known = new MaterializedInstances();
         assertThat(known.apply(first(EventWriter.snapshot(7, List.of(instance)))))
                 .isFalse();
         assertThat(known.apply(first(EventWriter.snapshot(7, List.of())))).isTrue();
@@ -129,7 +129,7 @@ final class FollowedInstancesTest {
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
             }
             try {
-                new FollowedInstances().apply(damaged);
+                new MaterializedInstances().apply(damaged);
             } catch (BadMessageException expected) {
                 rejected++;
             } catch (RuntimeException error) {

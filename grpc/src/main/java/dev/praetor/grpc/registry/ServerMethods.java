@@ -1,5 +1,8 @@
-package dev.praetor.grpc;
+package dev.praetor.grpc.registry;
 
+import dev.praetor.grpc.Method;
+import dev.praetor.grpc.Methods;
+import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.subscribe.Subscribe;
 import dev.praetor.server.ServerNode;

@@ -1,4 +1,4 @@
-package dev.praetor.grpc;
+package dev.praetor.grpc.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.UnknownFieldSet;
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.time.SleepingTimers;
+import dev.praetor.grpc.Methods;
+import dev.praetor.grpc.Status;
 import dev.praetor.grpc.proto.MessageReader;
 import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.grpc.support.GrpcClient;
@@ -82,7 +84,7 @@ final class PublicMethodsTest {
     void reflectionDescribesEveryServedMethod() {
         GrpcClient.Call call = client.openStream("grpc.reflection.v1.ServerReflection/ServerReflectionInfo");
         assertThat(methods.names()).hasSize(11).allSatisfy(name -> {
-            call.send(new MessageWriter().text(4, name.replace('/', '.')).toByteArray());
+            call.send(new MessageWriter().string(4, name.replace('/', '.')).toByteArray());
             // Field 4 of the response is the file, and field 7 would be an error.
             assertThat(UnknownFieldSet.parseFrom(call.message()).asMap()).containsOnlyKeys(2, 4);
         });
@@ -109,7 +111,7 @@ final class PublicMethodsTest {
             MessageReader server = in.message();
             StringBuilder text = new StringBuilder();
             while (server.next() != 0) {
-                text.append(server.text()).append(' ');
+                text.append(server.string()).append(' ');
             }
             servers.add(text.toString());
         }
@@ -140,7 +142,7 @@ final class PublicMethodsTest {
                 first.getField(2).getLengthDelimitedList().getFirst().toStringUtf8();
         String csr = LeafRequest.generate(new SpiffeId.Service(trustDomain, "dc1", "web"), List.of(), List.of())
                 .csrPem();
-        byte[] signed = call(PublicMethods.SIGN, GuardedNode.ROOT, new MessageWriter().text(1, csr))
+        byte[] signed = call(PublicMethods.SIGN, GuardedNode.ROOT, new MessageWriter().string(1, csr))
                 .message();
         String pem = UnknownFieldSet.parseFrom(signed)
                 .getField(2)
@@ -149,7 +151,7 @@ final class PublicMethodsTest {
                 .toStringUtf8();
         assertThat(Certificate.parse(pem).names().uris())
                 .containsExactly("spiffe://" + trustDomain + "/ns/default/dc/dc1/svc/web");
-        assertThat(call(PublicMethods.SIGN, "", new MessageWriter().text(1, csr))
+        assertThat(call(PublicMethods.SIGN, "", new MessageWriter().string(1, csr))
                         .end()
                         .getCode())
                 .hasToString("PERMISSION_DENIED");
@@ -168,7 +170,10 @@ final class PublicMethodsTest {
     void signRejectsInvalidRequests() {
         assertFails(PublicMethods.SIGN, new MessageWriter(), "INVALID_ARGUMENT", "CSR is required");
         assertFails(
-                PublicMethods.SIGN, new MessageWriter().text(1, "x"), "INVALID_ARGUMENT", "no PEM-encoded data found");
+                PublicMethods.SIGN,
+                new MessageWriter().string(1, "x"),
+                "INVALID_ARGUMENT",
+                "no PEM-encoded data found");
     }
 
     @Test
@@ -185,17 +190,17 @@ final class PublicMethodsTest {
         assertFails(
                 PublicMethods.LOGIN,
                 new MessageWriter()
-                        .text(1, "none")
-                        .message(3, "pod", (entry, key) -> entry.text(1, key).text(2, "a")),
+                        .string(1, "none")
+                        .message(3, "pod", (entry, key) -> entry.string(1, key).string(2, "a")),
                 "INVALID_ARGUMENT",
                 "auth method \"none\" not found");
         assertFails(PublicMethods.LOGOUT, new MessageWriter(), "INVALID_ARGUMENT", "token is required");
         assertFails(
                 PublicMethods.LOGOUT,
-                new MessageWriter().text(1, GuardedNode.ROOT),
+                new MessageWriter().string(1, GuardedNode.ROOT),
                 "PERMISSION_DENIED",
                 "Permission denied: token wasn't created via login");
-        GrpcClient.Call removed = call(PublicMethods.LOGOUT, "", new MessageWriter().text(1, "gone"));
+        GrpcClient.Call removed = call(PublicMethods.LOGOUT, "", new MessageWriter().string(1, "gone"));
         assertThat(removed.message()).isEmpty();
         assertThat(removed.end().isOk()).isTrue();
     }
@@ -204,8 +209,9 @@ final class PublicMethodsTest {
     void healthServiceReportsServing() {
         assertThat(call("grpc.health.v1.Health/Check", "", new MessageWriter()).message())
                 .containsExactly(8, 1);
-        assertFails("grpc.health.v1.Health/Check", new MessageWriter().text(1, "a.B"), "NOT_FOUND", "unknown service");
-        GrpcClient.Call watch = call("grpc.health.v1.Health/Watch", "", new MessageWriter().text(1, "a.B"));
+        assertFails(
+                "grpc.health.v1.Health/Check", new MessageWriter().string(1, "a.B"), "NOT_FOUND", "unknown service");
+        GrpcClient.Call watch = call("grpc.health.v1.Health/Watch", "", new MessageWriter().string(1, "a.B"));
         assertThat(watch.message()).containsExactly(8, 3);
     }
 

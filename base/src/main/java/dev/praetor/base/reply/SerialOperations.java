@@ -1,7 +1,5 @@
-package dev.praetor.server.feature;
+package dev.praetor.base.reply;
 
-import dev.praetor.base.reply.PendingReply;
-import dev.praetor.base.reply.Reply;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
