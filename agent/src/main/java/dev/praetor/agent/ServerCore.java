@@ -28,6 +28,7 @@ import dev.praetor.grpc.http2.GrpcLimits;
 import dev.praetor.grpc.http2.GrpcPort;
 import dev.praetor.grpc.registry.PublicMethods;
 import dev.praetor.grpc.registry.ServerMethods;
+import dev.praetor.protocol.RateClass;
 import dev.praetor.protocol.Router;
 import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.server.ServerNode;
@@ -133,8 +134,9 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
         Methods methods = ServerMethods.of(
                 node,
                 config.consensus().streaming(),
-                (name, method) -> limited(
+                (name, rateClass, method) -> limited(
                         name,
+                        rateClass,
                         name.equals(ServerMethods.SUBSCRIBE)
                                 ? new RelayedStreams(
                                         method, config.node().datacenter(), node.datacenters()::servers, port.dialer())
@@ -165,8 +167,8 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
         return node.router();
     }
 
-    private Method limited(String name, Method method) {
-        return new LimitedMethod(method, name, limiter);
+    private Method limited(String name, RateClass rateClass, Method method) {
+        return new LimitedMethod(method, name, rateClass, limiter);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.praetor.agent.local;
 
 import dev.praetor.model.catalog.ExposePath;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -62,7 +63,11 @@ public final class ExposedPorts implements LocalState.Listener {
     private LocalSnapshot update(LocalSnapshot snapshot, String serviceId) {
         boolean exposed = ExposedCheck.proxyOf(snapshot, serviceId) != null;
         LocalSnapshot next = snapshot;
-        for (LocalCheck check : snapshot.checksOf(serviceId)) {
+        // As in Consul, HTTP checks get their ports before gRPC checks.
+        List<LocalCheck> checks = snapshot.checksOf(serviceId).stream()
+                .sorted(Comparator.comparing(check -> check.check().type().equals("grpc")))
+                .toList();
+        for (LocalCheck check : checks) {
             boolean needsPort = exposed && ExposedCheck.path(check) != null;
             boolean hasPort = check.check().exposedPort() != 0;
             if (hasPort && !needsPort) {

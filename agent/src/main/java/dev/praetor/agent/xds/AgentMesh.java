@@ -15,6 +15,7 @@ import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Time;
 import dev.praetor.grpc.Method;
+import dev.praetor.grpc.MethodLimiter;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.proto.Service;
@@ -31,6 +32,7 @@ import dev.praetor.mesh.source.Registrations;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.connect.ProxyStatus;
 import dev.praetor.model.connect.ProxyStatusCodec;
+import dev.praetor.protocol.RateClass;
 import dev.praetor.protocol.Router;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.auth.Permissions;
@@ -38,7 +40,6 @@ import dev.praetor.server.auth.StateTokenResolver;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The agent's xDS server, which is created when the first proxy connects. Thread-safe. */
@@ -122,14 +123,13 @@ public final class AgentMesh {
         };
     }
 
-    private List<Service> addDataplane(
-            Methods.Builder methods, BiFunction<String, Method, Method> limited, ServerNode server) {
+    private List<Service> addDataplane(Methods.Builder methods, MethodLimiter limited, ServerNode server) {
         DataplaneService service =
                 new DataplaneService(config.node().datacenter(), permissions::of, server.consensus()::snapshot);
         Map.<String, Method>of(
                         PublicMethods.DATAPLANE_FEATURES, service::features,
                         PublicMethods.DATAPLANE_BOOTSTRAP, service::bootstrapParams)
-                .forEach((name, method) -> methods.add(name, limited.apply(name, method)));
+                .forEach((name, method) -> methods.add(name, limited.apply(name, RateClass.READ, method)));
         return List.of(DataplaneProto.SERVICE);
     }
 

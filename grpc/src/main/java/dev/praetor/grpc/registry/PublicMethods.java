@@ -1,6 +1,7 @@
 package dev.praetor.grpc.registry;
 
 import dev.praetor.grpc.Method;
+import dev.praetor.grpc.MethodLimiter;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
@@ -20,12 +21,12 @@ import dev.praetor.grpc.operator.OperatorProto;
 import dev.praetor.grpc.operator.TransferLeader;
 import dev.praetor.grpc.proto.Service;
 import dev.praetor.grpc.reflection.Reflection;
+import dev.praetor.protocol.RateClass;
 import dev.praetor.protocol.Router;
 import dev.praetor.server.ServerNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiFunction;
 
 /**
  * The methods served on the gRPC ports, {@code ports.grpc} and {@code ports.grpc_tls} (wire-grpc.md sections 2 and 7).
@@ -61,9 +62,9 @@ public final class PublicMethods {
         /**
          * Adds methods, and returns the services that reflection describes.
          *
-         * @param limited wraps a method with the limits for its name
+         * @param limited applies the rate limits
          */
-        List<Service> addTo(Methods.Builder methods, BiFunction<String, Method, Method> limited);
+        List<Service> addTo(Methods.Builder methods, MethodLimiter limited);
     }
 
     /**
@@ -71,39 +72,38 @@ public final class PublicMethods {
      *
      * @param router forwards calls to the server that must handle them
      * @param dns handles {@link #DNS_QUERY}
-     * @param limited wraps a method with the limits for its name
+     * @param limited applies the rate limits
      */
     public static Methods ofServer(
-            ServerNode node,
-            Router router,
-            Method dns,
-            BiFunction<String, Method, Method> limited,
-            Extension... extensions) {
+            ServerNode node, Router router, Method dns, MethodLimiter limited, Extension... extensions) {
         Methods.Builder methods = new Methods.Builder()
                 .add(
                         WATCH_SERVERS,
-                        limited.apply(WATCH_SERVERS, new WatchServers(ReadyServers.of(node), node.admission())));
+                        limited.apply(
+                                WATCH_SERVERS,
+                                RateClass.READ,
+                                new WatchServers(ReadyServers.of(node), node.admission())));
         addCa(methods, router, node, limited);
         return common(methods, List.of(CaProto.SERVICE, DiscoveryProto.SERVICE), router, dns, limited, extensions);
     }
 
     /** Returns the methods of a client agent. Server discovery is available only on servers. */
     public static Methods ofClient(Router router, Method dns, Extension... extensions) {
-        return common(new Methods.Builder(), List.of(), router, dns, (_, method) -> method, extensions);
+        return common(new Methods.Builder(), List.of(), router, dns, MethodLimiter.NONE, extensions);
     }
 
     /** Adds the CA service, which only servers have. */
-    static void addCa(
-            Methods.Builder methods, Router router, ServerNode node, BiFunction<String, Method, Method> limited) {
-        methods.add(WATCH_ROOTS, limited.apply(WATCH_ROOTS, new WatchRoots(node.router(), node.admission())))
-                .add(SIGN, limited.apply(SIGN, new Sign(router)));
+    static void addCa(Methods.Builder methods, Router router, ServerNode node, MethodLimiter limited) {
+        methods.add(
+                        WATCH_ROOTS,
+                        limited.apply(WATCH_ROOTS, RateClass.READ, new WatchRoots(node.router(), node.admission())))
+                .add(SIGN, limited.apply(SIGN, RateClass.WRITE, new Sign(router)));
     }
 
     /** Adds the methods that are also served on the server port. */
-    static Methods.Builder addToEach(
-            Methods.Builder methods, Router router, BiFunction<String, Method, Method> limited) {
-        return methods.add(LOGIN, limited.apply(LOGIN, new Login(router)))
-                .add(LOGOUT, limited.apply(LOGOUT, new Logout(router)))
+    static Methods.Builder addToEach(Methods.Builder methods, Router router, MethodLimiter limited) {
+        return methods.add(LOGIN, limited.apply(LOGIN, RateClass.WRITE, new Login(router)))
+                .add(LOGOUT, limited.apply(LOGOUT, RateClass.WRITE, new Logout(router)))
                 .add(TRANSFER_LEADER, new TransferLeader(router));
     }
 
@@ -112,9 +112,9 @@ public final class PublicMethods {
             List<Service> added,
             Router router,
             Method dns,
-            BiFunction<String, Method, Method> limited,
+            MethodLimiter limited,
             Extension... extensions) {
-        addToEach(methods, router, limited).add(DNS_QUERY, limited.apply(DNS_QUERY, dns));
+        addToEach(methods, router, limited).add(DNS_QUERY, limited.apply(DNS_QUERY, RateClass.READ, dns));
         List<Service> services = new ArrayList<>(added);
         for (Extension extension : extensions) {
             services.addAll(extension.addTo(methods, limited));

@@ -1,12 +1,12 @@
 package dev.praetor.grpc.registry;
 
-import dev.praetor.grpc.Method;
+import dev.praetor.grpc.MethodLimiter;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.subscribe.Subscribe;
+import dev.praetor.protocol.RateClass;
 import dev.praetor.server.ServerNode;
-import java.util.function.BiFunction;
 
 /** The gRPC methods served on the server RPC port (wire-grpc.md section 2). */
 public final class ServerMethods {
@@ -23,12 +23,14 @@ public final class ServerMethods {
      *
      * @param streaming whether to serve subscriptions; without them, client agents that use streaming (the default)
      *     find no service instances
-     * @param limited wraps a method with the limits for its name
+     * @param limited applies the rate limits
      */
-    public static Methods of(ServerNode node, boolean streaming, BiFunction<String, Method, Method> limited) {
+    public static Methods of(ServerNode node, boolean streaming, MethodLimiter limited) {
         Methods.Builder methods = new Methods.Builder();
         if (streaming) {
-            methods.add(SUBSCRIBE, limited.apply(SUBSCRIBE, new Subscribe(node.admission(), node.watches())));
+            methods.add(
+                    SUBSCRIBE,
+                    limited.apply(SUBSCRIBE, RateClass.READ, new Subscribe(node.admission(), node.watches())));
         }
         PublicMethods.addCa(methods, node.router(), node, limited);
         return PublicMethods.addToEach(methods, node.router(), limited)

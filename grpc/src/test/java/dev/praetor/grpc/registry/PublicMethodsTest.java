@@ -52,7 +52,7 @@ final class PublicMethodsTest {
     void start() throws IOException {
         node = GuardedNode.start(timers);
         methods = PublicMethods.ofServer(
-                node, node.router(), (_, responder) -> responder.end(Status.OK), (_, method) -> method);
+                node, node.router(), (_, responder) -> responder.end(Status.OK), (_, _, method) -> method);
         server = new GrpcServer(methods);
         client = new GrpcClient(server.address());
         await().until(() -> node.consensus().leadership().leading());

@@ -64,7 +64,7 @@ final class SubscribeTest {
     @BeforeEach
     void start() throws IOException {
         node = GuardedNode.start(timers);
-        server = new GrpcServer(ServerMethods.of(node, true, (_, method) -> method));
+        server = new GrpcServer(ServerMethods.of(node, true, (_, _, method) -> method));
         client = new GrpcClient(server.address());
         await().until(() -> node.consensus().leadership().leading());
         register("n1", "web", "web", 80);
