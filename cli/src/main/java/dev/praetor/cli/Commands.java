@@ -31,6 +31,7 @@ import dev.praetor.cli.command.connect.ConnectProxiesCommand;
 import dev.praetor.cli.command.connect.envoy.EnvoyCommand;
 import dev.praetor.cli.command.connect.envoy.PipeBootstrapCommand;
 import dev.praetor.cli.command.connect.envoy.RedirectTrafficCommand;
+import dev.praetor.cli.command.connect.proxy.ProxyCommand;
 import dev.praetor.cli.command.debug.DebugCommand;
 import dev.praetor.cli.command.exec.ExecCommand;
 import dev.praetor.cli.command.intention.IntentionCheckCommand;
@@ -127,6 +128,7 @@ final class Commands {
         {"connect envoy pipe-bootstrap", "Copies a bootstrap from standard input to a named pipe"},
         {"connect explain", "Finds out why a service cannot call another"},
         {"connect proxies", "Shows whether each Envoy proxy has its configuration"},
+        {"connect proxy", "Runs the built-in TCP proxy"},
         {"connect redirect-traffic", "Installs the iptables rules of a transparent proxy"},
         {"debug", "Captures an agent's logs, metrics and profiles for debugging"},
         {"event", "Fires a user event"},
@@ -247,6 +249,7 @@ final class Commands {
                 """, listOf("connect ca"));
             case "connect ca get-config" -> new CaGetConfigCommand();
             case "connect ca set-config" -> new CaSetConfigCommand();
+            case "connect proxy" -> new ProxyCommand();
             case "connect envoy" -> new EnvoyCommand();
             case "connect envoy pipe-bootstrap" -> new PipeBootstrapCommand();
             case "connect explain" -> new ConnectExplainCommand();

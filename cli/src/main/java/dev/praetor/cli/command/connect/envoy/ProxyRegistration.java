@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A service as the agent's HTTP API returns it, with central configuration merged. */
-record ProxyRegistration(Message fields, String datacenter) {
+public record ProxyRegistration(Message fields, String datacenter) {
 
     /**
      * Reads a service.
@@ -39,7 +39,8 @@ record ProxyRegistration(Message fields, String datacenter) {
     }
 
     /** Returns the ID of a service instance's only sidecar. */
-    static String sidecarOf(ConsulClient agent, String serviceId, UnaryOperator<Target> scope) throws ClientException {
+    public static String sidecarOf(ConsulClient agent, String serviceId, UnaryOperator<Target> scope)
+            throws ClientException {
         List<String> ids =
                 object(agent.get(scope.apply(new Target("/v1/agent/services"))).json()).fields().values().stream()
                         .map(service -> new ProxyRegistration(object(service), ""))

@@ -1,0 +1,91 @@
+package dev.praetor.cli.command.connect.proxy;
+
+import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.client.Target;
+import dev.praetor.cli.format.Fields;
+import dev.praetor.model.connect.SpiffeId;
+import dev.praetor.model.wire.JsonWriter;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the accepted connections of one service's proxy. Thread-safe. */
+record Connections(ConsulClient agent, String service, ServiceTls tls) {
+
+    private static final String LOOPBACK = "127.0.0.1";
+
+    /** Blocks until the connection ends. */
+    void serve(ProxyConfig.Route route, Socket accepted) throws IOException, ClientException, InterruptedException {
+        try (Socket onward = new Socket()) {
+            for (Socket socket : List.of(accepted, onward)) {
+                socket.setTcpNoDelay(true);
+                socket.setKeepAlive(true);
+            }
+            switch (route) {
+                case ProxyConfig.Inbound inbound -> serveInbound(inbound, accepted, onward);
+                case ProxyConfig.Upstream upstream -> serveUpstream(upstream, accepted, onward);
+            }
+        }
+    }
+
+    private void serveInbound(ProxyConfig.Inbound inbound, Socket accepted, Socket local)
+            throws IOException, ClientException, InterruptedException {
+        ServiceTls.Secured client = tls.accept(accepted, inbound.handshakeMillis());
+        JsonWriter request = new JsonWriter();
+        request.any(
+                Map.of("Target", service, "ClientCertURI", client.peer().uri(), "ClientCertSerial", client.serial()));
+        Map<String, @Nullable Object> decision =
+                Fields.object(agent.send("POST", new Target("/v1/agent/connect/authorize"), request.toByteArray())
+                        .json());
+        if (!Objects.equals(decision.get("Authorized"), true)) {
+            throw new IOException(
+                    "connection from " + client.peer().service() + " denied: " + Fields.text(decision, "Reason"));
+        }
+        local.connect(inbound.local().resolve(LOOPBACK), inbound.connectMillis());
+        Relay.run(client.socket(), local);
+    }
+
+    private void serveUpstream(ProxyConfig.Upstream upstream, Socket accepted, Socket remote)
+            throws IOException, ClientException, InterruptedException {
+        List<Map<String, @Nullable Object>> instances = instances(upstream);
+        if (instances.isEmpty()) {
+            throw new IOException("no healthy instances found for " + upstream.name());
+        }
+        Map<String, @Nullable Object> chosen =
+                instances.get(ThreadLocalRandom.current().nextInt(instances.size()));
+        Map<String, @Nullable Object> node = Fields.object(chosen.get("Node"));
+        Map<String, @Nullable Object> instance = Fields.object(chosen.get("Service"));
+        remote.connect(
+                new ProxyConfig.Endpoint(Fields.text(instance, "Address"), ProxyConfig.integer(instance, "Port", 0))
+                        .resolve(Fields.text(node, "Address")),
+                upstream.connectMillis());
+        ServiceTls.Secured server = tls.connect(remote, upstream.connectMillis());
+        String proxied = Fields.text(Fields.object(instance.get("Proxy")), "DestinationServiceName");
+        SpiffeId expected = new SpiffeId.Service(
+                server.peer().host(),
+                Fields.text(node, "Datacenter"),
+                proxied.isEmpty() ? Fields.text(instance, "Service") : proxied);
+        if (!server.peer().equals(expected)) {
+            throw new IOException(
+                    "peer certificate mismatch got " + server.peer().uri() + ", want " + expected.uri());
+        }
+        Relay.run(accepted, server.socket());
+    }
+
+    private List<Map<String, @Nullable Object>> instances(ProxyConfig.Upstream upstream) throws ClientException {
+        Target target = upstream.query()
+                ? new Target("/v1/query/", upstream.name() + "/execute").with("connect", "true")
+                : new Target("/v1/health/connect/", upstream.name()).with("passing", "1");
+        target.with("stale", "");
+        if (!upstream.datacenter().isEmpty()) {
+            target.with("dc", upstream.datacenter());
+        }
+        Object body = agent.get(target).json();
+        return Fields.objects(upstream.query() ? Fields.object(body).get("Nodes") : body);
+    }
+}
