@@ -31,7 +31,7 @@ public record HostContext(
         ExecutorService blocking,
         ClusterEnvironment environment) {
 
-    /** Returns controls that use the real clock and network. */
+    /** Returns a context that uses the real clock and network. */
     public static HostContext ofMachine(
             Runnable ready, Runnable left, Reload.Action reload, FatalErrorHandler fatal, LogSystem logs) {
         return new HostContext(

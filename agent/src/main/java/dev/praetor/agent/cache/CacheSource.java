@@ -52,7 +52,7 @@ record CacheSource<Q, R>(Router router, CacheRequest<Q, R> request, String token
         return router.call(request.method(), request.request().apply(options), Caller.SELF);
     }
 
-    /** The size of the request's msgpack, which includes the token and the filter, in bytes. */
+    /** Returns the request's msgpack size in bytes, including the token and the filter. */
     long requestSize() {
         QueryOptions options =
                 new QueryOptionsBuilder().token(token).filter(filter).build();
@@ -60,7 +60,7 @@ record CacheSource<Q, R>(Router router, CacheRequest<Q, R> request, String token
                 request.request().apply(options), request.method().requestCodec());
     }
 
-    /** The size of a response's msgpack, in bytes. */
+    /** Returns a response's msgpack size in bytes. */
     long sizeOf(RpcResponse<R> response) {
         return MsgpackWriter.sizeOf(response.value(), request.method().replyCodec());
     }

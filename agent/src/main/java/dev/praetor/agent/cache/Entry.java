@@ -9,10 +9,10 @@ interface Entry<R> {
     /** The cache's side of an entry. Called without the entry's lock. */
     interface Owner {
 
-        /** The entry now holds a response whose msgpack has this many bytes. */
+        /** Called when the entry stores a response, with its msgpack size. */
         void resized(long responseBytes);
 
-        /** The entry holds nothing worth keeping. */
+        /** Removes the entry, which has no usable response. */
         void drop();
     }
 

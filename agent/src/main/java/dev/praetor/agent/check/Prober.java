@@ -1,7 +1,7 @@
 package dev.praetor.agent.check;
 
 /**
- * Probes a server, program or container for one type of check. Called on a virtual thread, never concurrently, and may
+ * Probes a server, process or container for one type of check. Called on a virtual thread, never concurrently, and may
  * block until its timeout.
  */
 interface Prober {

@@ -2,7 +2,7 @@ package dev.praetor.agent.check;
 
 import dev.praetor.base.process.ProcessStreams;
 
-/** Keeps the tail of a program's output. Owned by the thread that waits for the program. */
+/** Keeps the tail of a process's output. Owned by the thread that waits for the process. */
 public final class ProgramOutput implements ProcessStreams.Printed {
 
     private final Tail tail;

@@ -75,7 +75,7 @@ final class FreeFormValues {
         };
     }
 
-    /** Go's type of a value. */
+    /** Returns the Go type of a value. */
     static String type(Object raw) {
         return switch (raw) {
             case HclBlocks blocks -> "[]map[string]interface {}";
@@ -85,7 +85,7 @@ final class FreeFormValues {
         };
     }
 
-    /** Go's kind of a value. */
+    /** Returns the Go reflection kind of a value. */
     static String kind(Object raw) {
         return switch (raw) {
             case String text -> "string";
@@ -98,7 +98,7 @@ final class FreeFormValues {
         };
     }
 
-    /** A value as Go's {@code %v} prints it. */
+    /** Formats a value like Go's {@code %v}. */
     static String shown(@Nullable Object raw) {
         return switch (raw) {
             case null -> "<nil>";

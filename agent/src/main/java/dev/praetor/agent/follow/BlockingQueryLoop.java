@@ -33,12 +33,12 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
      */
     public record Subject<R>(LongFunction<Reply<R>> read, ToLongFunction<R> index) {}
 
-    /** Receives the outcome of each query. Must not block, but may close the follower. */
+    /** Receives the outcome of each query. Must not block, but may close the loop. */
     public interface Listener<R> {
 
         void responded(R response);
 
-        /** Called on failure. The follower retries automatically. */
+        /** Called on failure. The loop retries automatically. */
         void failed(Throwable cause);
     }
 
@@ -56,7 +56,7 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
     private Timers.@Nullable Timeout next;
 
     /**
-     * Creates a follower that is idle until {@link #begin}.
+     * Creates a loop that is idle until {@link #begin}.
      *
      * @param between the minimum delay from a response to the next query
      */

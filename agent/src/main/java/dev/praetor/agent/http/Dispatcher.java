@@ -23,7 +23,7 @@ final class Dispatcher {
     private static final String UI_DISABLED =
             "Consul Agent: UI disabled. To enable, set ui_config.enabled=true in the agent configuration and restart.";
 
-    /** The most bytes to indent or compress on an event loop. */
+    /** The maximum number of bytes to indent or compress on an event loop. */
     private static final int QUICK_BYTES = 16 * 1024;
 
     private static final byte[] EMPTY_OBJECT = {'{', '}'};

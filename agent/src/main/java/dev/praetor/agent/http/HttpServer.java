@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HttpServer implements AutoCloseable {
     /**
-     * The most over-limit connections that may {@link Linger} at a time. Further ones are closed immediately, so that
-     * the connection limit still bounds open files.
+     * The maximum number of over-limit connections that may {@link Linger} at a time. Further ones are closed
+     * immediately, so that the connection limit still bounds open files.
      */
     static final int MAX_REJECTED = 64;
 
@@ -47,8 +47,8 @@ public final class HttpServer implements AutoCloseable {
     private static final long CLOSE_MILLIS = 2000;
 
     /**
-     * The most unsent bytes that the kernel buffers per client. Without a limit it accepts megabytes at once and then
-     * nothing for so long that a slow client looks stalled ({@link WriteStallDetector}).
+     * The maximum number of unsent bytes that the kernel buffers per client. Without a limit it accepts megabytes at
+     * once and then nothing for so long that a slow client looks stalled ({@link WriteStallDetector}).
      */
     private static final long MAX_UNSENT = 128 * 1024;
 

@@ -21,7 +21,7 @@ public final class JsonBody {
     }
 
     /**
-     * Decodes the body, taking missing keys from {@code onto} and rejecting unknown keys.
+     * Decodes the body, taking missing keys from {@code defaults} and rejecting unknown keys.
      *
      * @throws HttpError 400 with {@code prefix} and Go's error message
      */
@@ -30,7 +30,7 @@ public final class JsonBody {
     }
 
     /**
-     * Decodes the body, taking missing keys from {@code onto} and skipping unknown keys.
+     * Decodes the body, taking missing keys from {@code defaults} and skipping unknown keys.
      *
      * @throws HttpError 400 with Go's error message
      */

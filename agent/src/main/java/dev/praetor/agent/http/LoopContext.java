@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * on the loop writes them in a batch. Confined to the loop, except that {@link #post} is thread-safe.
  */
 final class LoopContext {
-    /** The most responses to write before the loop polls its sockets again. */
+    /** The maximum number of responses to write before the loop polls its sockets again. */
     private static final int BATCH = 512;
 
     private final EventLoop loop;

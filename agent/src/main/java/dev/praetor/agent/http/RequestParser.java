@@ -37,7 +37,7 @@ final class RequestParser {
         COMPLETE,
         /** The body is larger than the given limit. */
         TOO_LARGE,
-        /** The head is invalid; see {@link #refusal}. */
+        /** The head is invalid; see {@link #rejection}. */
         REFUSED,
         /** The chunked encoding is invalid; see {@link #problem}. */
         BROKEN

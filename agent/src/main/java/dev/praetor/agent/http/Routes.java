@@ -29,7 +29,7 @@ public final class Routes {
     }
 
     /**
-     * Registers an action on a named object at {@code <pattern><name><ending>}. Register the route without an ending
+     * Registers an action on a named object at {@code <pattern><name><suffix>}. Register the route without a suffix
      * first.
      *
      * @param pattern a prefix

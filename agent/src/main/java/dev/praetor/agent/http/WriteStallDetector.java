@@ -19,7 +19,7 @@ final class WriteStallDetector extends ChannelOutboundHandlerAdapter {
     static final long TIMEOUT_SECONDS = 30;
 
     private final Channel channel;
-    /** The total bytes queued for the socket since this watch was created, sent or not. */
+    /** The total bytes queued for the socket since this detector was created, sent or not. */
     private long queued;
 
     private boolean active;
@@ -34,7 +34,7 @@ final class WriteStallDetector extends ChannelOutboundHandlerAdapter {
         return waiting(channel) > 0;
     }
 
-    /** Creates a watch and adds it to the channel's pipeline. */
+    /** Creates a detector and adds it to the channel's pipeline. */
     static WriteStallDetector of(Channel channel) {
         WriteStallDetector watch = new WriteStallDetector(channel);
         channel.pipeline().addFirst(watch);

@@ -42,12 +42,12 @@ public record LocalService(
                 .build();
     }
 
-    /** Returns a copy whose proxy settings are those of the definition, completed by the defaults. */
+    /** Returns a copy with the central defaults merged into the defined proxy settings. */
     public LocalService withDefaults(ServiceConfigResponse defaults) {
         return withProxy(CentralConfig.merge(defaults, definition()).proxy(), CentralStatus.MERGED);
     }
 
-    /** Returns a copy whose proxy settings are those of the definition. */
+    /** Returns a copy with only the defined proxy settings. */
     public LocalService withoutDefaults(CentralStatus status) {
         return withProxy(definedProxy, status);
     }

@@ -56,7 +56,7 @@ public record Probe(
         @Alias("deregister_critical_service_after") Duration deregisterCriticalServiceAfter,
         int outputMaxSize) {
 
-    /** Whether a command is given, to run by itself or in a container. */
+    /** Whether a command is set, for a script or Docker check. */
     public boolean hasScript() {
         return scriptArgs != null && !scriptArgs.isEmpty();
     }

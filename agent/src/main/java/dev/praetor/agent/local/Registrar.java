@@ -139,8 +139,8 @@ public final class Registrar {
     /**
      * Registers a check of the node or of a service.
      *
-     * @throws UnknownServiceException when its service is not registered
-     * @throws DefinitionRejectedException when this agent cannot run it
+     * @throws UnknownServiceException if its service is not registered
+     * @throws DefinitionRejectedException if this agent cannot run it
      */
     public Reply<Done> registerCheck(CheckDefinition definition, String token, Origin origin) {
         CheckType type = definition.type();

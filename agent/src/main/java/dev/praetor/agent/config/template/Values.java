@@ -19,12 +19,12 @@ final class Values {
         };
     }
 
-    /** The value as it is printed. */
+    /** Formats a value for output. */
     static String shown(@Nullable Object value) {
         return value == null ? "<no value>" : value.toString();
     }
 
-    /** Go's name of a value's type. */
+    /** Returns the Go type name of a value. */
     static String type(@Nullable Object value) {
         return switch (value) {
             case null -> "nil";

@@ -41,7 +41,7 @@ final class Ipv6Sockets {
 
     private boolean closed;
 
-    /** Creates it without sockets; {@code opener} binds one socket per event loop. */
+    /** Opens no sockets yet; {@code opener} binds one socket per event loop. */
     Ipv6Sockets(
             int port, Supplier<List<InetAddress>> addresses, Function<InetSocketAddress, List<ChannelFuture>> opener) {
         this.port = port;

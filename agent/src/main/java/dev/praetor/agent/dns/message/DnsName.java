@@ -80,7 +80,7 @@ public final class DnsName {
         return wire.length;
     }
 
-    /** A byte of the wire form. */
+    /** Returns a byte of the wire encoding. */
     int at(int index) {
         return wire[index] & 0xFF;
     }

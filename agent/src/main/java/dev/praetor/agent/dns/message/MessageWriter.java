@@ -42,7 +42,7 @@ public final class MessageWriter {
         return end;
     }
 
-    /** The bytes so far. */
+    /** Returns a copy of the bytes written so far. */
     public byte[] toByteArray() {
         return Arrays.copyOf(bytes, end);
     }
@@ -63,7 +63,7 @@ public final class MessageWriter {
         word(value & 0xFFFF);
     }
 
-    /** Writes bytes as they are. */
+    /** Writes raw bytes. */
     public void opaque(byte[] data) {
         ensureCapacity(data.length);
         System.arraycopy(data, 0, bytes, end, data.length);

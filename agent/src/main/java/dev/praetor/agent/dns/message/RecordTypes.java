@@ -1,6 +1,6 @@
 package dev.praetor.agent.dns.message;
 
-/** Numbers of record types (RFC 1035 section 3.2.2 and later ones). */
+/** Record type codes (RFC 1035 section 3.2.2 and later RFCs). */
 public final class RecordTypes {
 
     public static final int A = 1;

@@ -37,7 +37,7 @@ final class IndexHtml {
         return filled.getBytes(BYTES);
     }
 
-    /** Replaces the text between {@code beginning} and the next quote. */
+    /** Replaces the text between {@code prefix} and the next quote. */
     private static String withValue(String html, String beginning, String value) {
         int start = html.indexOf(beginning);
         int end = start < 0 ? -1 : html.indexOf('"', start + beginning.length());

@@ -45,7 +45,7 @@ public final class ServiceRegister implements LocalHandler {
                     : api.guard().withToken(_ -> sidecar.token()).permissions(request);
             return ofSidecar.then(granted -> {
                 LocalSnapshot snapshot = api.state().snapshot();
-                // Resolving the sidecar's token may have taken long enough for the service ID to change hands.
+                // Resolving the sidecar's token may have taken long enough for another caller to register this ID.
                 LocalWrites.registration(permissions, snapshot, definition);
                 LocalWrites.registration(granted, snapshot, sidecar);
                 return register(request, definition);

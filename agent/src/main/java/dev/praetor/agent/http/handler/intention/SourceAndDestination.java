@@ -23,7 +23,7 @@ record SourceAndDestination(String source, String destination) {
         return ends;
     }
 
-    /** Parses the source, which may name a peer only if {@code mayBeElsewhere} is set. */
+    /** Parses the source, which may name a peer only if {@code allowPeer} is set. */
     NamedService source(boolean mayBeElsewhere) {
         return NamedService.of("source", source, mayBeElsewhere);
     }

@@ -12,7 +12,7 @@ import dev.praetor.model.operator.RaftRemovePeerRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.OperatorMethods;
 
-/** {@code DELETE /v1/operator/raft/peer}: removes a member of the Raft group, by ID or by address (http-api.md row 113). */
+/** {@code DELETE /v1/operator/raft/peer}: removes a Raft peer by ID or address (http-api.md row 113). */
 final class RaftPeerDelete implements Handler {
     private final Api api;
     private final CommonParameters common;

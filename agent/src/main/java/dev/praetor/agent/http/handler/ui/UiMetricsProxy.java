@@ -37,9 +37,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code GET /v1/internal/ui/metrics-proxy/<path>}: proxies web UI requests to the metrics server (http-api.md row 159). Responses
- * are streamed, up to 8 MiB. The client's token is not forwarded. Returns 502 if the server is unreachable. The HTTP
- * client is created on first use.
+ * {@code GET /v1/internal/ui/metrics-proxy/<path>}: proxies web UI requests to the metrics server (http-api.md row
+ * 159). Responses are buffered, up to 8 MiB. The client's token is not forwarded. Returns 502 if the server is
+ * unreachable. The HTTP client is created on first use.
  */
 final class UiMetricsProxy implements LocalHandler {
     private static final Logger log = LoggerFactory.getLogger("agent.ui_metrics_proxy");
