@@ -65,7 +65,7 @@ final class GrpcPortsTest {
             Channel channel = new Bootstrap()
                     .group(loops.group())
                     .channel(loops.channel())
-                    // What the server says first is for the connection that is made below.
+                    // Leave the server's preface for the connection created below.
                     .option(ChannelOption.AUTO_READ, false)
                     .handler(new ChannelInboundHandlerAdapter())
                     .connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
@@ -82,7 +82,7 @@ final class GrpcPortsTest {
                 MessageReader response = new MessageReader(call(connection, request));
                 response.next();
                 byte[] message = response.bytes();
-                // Its ID, and the address at its end.
+                // The response starts with the query ID and ends with the address.
                 assertThat(message).startsWith(0, 7).endsWith(127, 0, 0, 1);
             });
         }

@@ -69,7 +69,7 @@ final class HealthView {
     private long usedAt = System.nanoTime();
     private long snapshotAt;
 
-    /** What all views of an agent share. */
+    /** The dependencies shared by all views of an agent. */
     record Context(ServerStreams streams, MemoryBudget memory, Timers timers, RandomGenerator random) {}
 
     /**

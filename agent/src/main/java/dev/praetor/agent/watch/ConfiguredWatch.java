@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A configured watch, with exactly one handler.
  *
  * @param script a shell command, from the deprecated {@code handler}
- * @param arguments a program and its arguments, from {@code args}; nothing runs if it is empty
+ * @param arguments a command and its arguments, from {@code args}; nothing runs if it is empty
  */
 public record ConfiguredWatch(
         WatchPlan plan,

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a watch's program with each result on standard input and logs its output. The next result waits until the
- * program exits. Blocks; owned by the watch's thread.
+ * Runs a watch's command with each result on standard input and logs its output. The next result waits until the
+ * process exits. Blocks; owned by the watch's thread.
  */
 final class ScriptHandler {
 
@@ -35,7 +35,7 @@ final class ScriptHandler {
     }
 
     /**
-     * Runs the program and waits for it. If this thread is interrupted, the program continues and its output is still
+     * Runs the command and waits for it. If this thread is interrupted, the process continues and its output is still
      * logged.
      */
     void deliver(String index, byte[] result) throws InterruptedException {

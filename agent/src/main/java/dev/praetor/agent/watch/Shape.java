@@ -26,10 +26,10 @@ sealed interface Shape {
     /** A duration, as text. */
     Shape DURATION = new Scalar("\"0s\"");
 
-    /** Any value, kept: a free-form map or null. */
+    /** A free-form map or null, passed through. */
     Shape FREE = new Free();
 
-    /** Writes a value; {@code null} is an absent one. */
+    /** Writes a value. {@code null} means absent. */
     void write(@Nullable Object value, JsonWriter out);
 
     /** Whether Go's {@code omitempty} leaves the value out. */
@@ -48,7 +48,7 @@ sealed interface Shape {
         return new Field(name, shape, false);
     }
 
-    /** A field that is left out when it is empty. */
+    /** An {@code omitempty} field. */
     static Field optional(String name, Shape shape) {
         return new Field(name, shape, true);
     }

@@ -13,11 +13,12 @@ public final class WatchLoop {
     public interface Handler {
 
         /**
-         * Takes a result.
+         * Handles a result.
          *
-         * @param index what {@code CONSUL_INDEX} and the header {@code X-Consul-Index} carry; a hash for {@code agent_service}
+         * @param index the value of {@code CONSUL_INDEX} and the {@code X-Consul-Index} header; a hash for
+         *     {@code agent_service}
          * @param result compact JSON
-         * @return whether the watch goes on
+         * @return whether the watch continues
          */
         boolean changed(String index, byte[] result) throws InterruptedException;
 

@@ -85,7 +85,7 @@ final class WatchProgress {
         return new Step.Tell(next, result);
     }
 
-    /** The events that came after the one whose index is given; all, when it is not among them. */
+    /** Returns the events after the one with this index, or all events if none has it. */
     private static List<?> after(String index, List<?> events) {
         for (int i = 0; i < events.size(); i++) {
             Object id = events.get(i) instanceof Map<?, ?> event ? event.get("ID") : null;
@@ -96,7 +96,7 @@ final class WatchProgress {
         return events;
     }
 
-    /** The index that the API gives a list of events: the halves of the last one's UUID, combined. */
+    /** Computes the index of an event list as the API does: the XOR of the halves of the last event's UUID. */
     private static String indexOf(String id) {
         String digits = id.replace("-", "");
         if (digits.length() != 32) {

@@ -15,10 +15,10 @@ public record WatchQuery(String type, String path, List<Parameter> parameters, W
 
     private static final Set<String> KNOWN_STATES = Set.of("any", "passing", "warning", "critical");
 
-    /** One parameter of the query; an empty value is sent as such. */
+    /** A query parameter, which is sent even if its value is empty. */
     public record Parameter(String name, String value) {}
 
-    /** Whether it waits for another hash of the content, not for a later index. */
+    /** Whether the query blocks on a content hash instead of an index. */
     public boolean waitsForHash() {
         return form == WatchFormat.AGENT_SERVICE;
     }

@@ -43,7 +43,7 @@ final class FakeHttp2Server implements AutoCloseable {
         return frame.toByteArray();
     }
 
-    /** A block of headers, given as names and values in turn. */
+    /** Encodes a header block from alternating names and values. */
     static byte[] headers(String... strings) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         for (int at = 0; at < strings.length; at++) {

@@ -54,7 +54,7 @@ class RemoteAliasTest {
     /** Blocks check queries and returns a node without services. */
     private final class Catalog implements Router {
         @Override
-        @SuppressWarnings("unchecked") // the method says which type its reply has
+        @SuppressWarnings("unchecked") // the method determines the response type
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
             NodeSpecificRequest requested = (NodeSpecificRequest) request;
             assertThat(requested.node()).isEqualTo("far");

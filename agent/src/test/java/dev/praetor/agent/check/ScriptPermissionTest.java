@@ -36,7 +36,6 @@ class ScriptPermissionTest {
     private final LocalState state = new LocalState();
     private final LocalCheck script = CheckTypes.local("\"Args\":[\"true\"],\"Interval\":\"10s\"");
 
-    /** There are no servers. */
     private static final class Nobody implements Router {
         @Override
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
@@ -44,7 +43,7 @@ class ScriptPermissionTest {
         }
     }
 
-    /** The checks of an agent that starts with a persisted one. */
+    /** Starts an agent's checks with a persisted script check. */
     private RunningChecks restarted(boolean scripts) {
         CheckSettings defaults = CheckSettings.DEFAULTS;
         CheckSettings settings = new CheckSettings(

@@ -19,7 +19,7 @@ final class ConfigFixture {
 
     private ConfigFixture() {}
 
-    /** A machine from lines of an interface's name and an address; the first but {@code lo} has the default route. */
+    /** Builds a host from "interface address" entries. The first non-loopback interface has the default route. */
     static HostAddresses host(String... entries) {
         List<InterfaceAddress> all = new ArrayList<>();
         String first = "";
@@ -40,7 +40,7 @@ final class ConfigFixture {
         return new ConfigSources(dev, Map.of(), Map.of(), paths, "", List.of(fragments), List.of(), "this-host");
     }
 
-    /** A dev agent with fragments of JSON. */
+    /** Loads a dev agent's configuration from fragments. */
     static RuntimeConfig dev(String... fragments) throws ConfigException {
         return ConfigLoader.load(sources(true, List.of(), fragments), HOST);
     }

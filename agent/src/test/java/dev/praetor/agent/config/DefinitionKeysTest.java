@@ -38,7 +38,7 @@ class DefinitionKeysTest {
                 .isNotEqualTo(ConfiguredDefinitions.check(Map.of()));
     }
 
-    /** An object in which the one key is set. */
+    /** Builds an object with only this key set. */
     private static Map<String, Object> tree(String section, String path) {
         int dot = path.indexOf('.');
         String name = (dot < 0 ? path : path.substring(0, dot)).replace("[]", "");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Configuration that would not do what it says is rejected or named in a warning. */
+/** Settings that would silently have no effect cause an error or a warning. */
 class SilentSettingsTest {
 
     private static final String CERTIFICATE = " tls { defaults { cert_file = \"c.pem\" key_file = \"k.pem\" } }";

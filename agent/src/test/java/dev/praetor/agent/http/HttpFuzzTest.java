@@ -11,7 +11,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Seeded noise: nothing that a client sends may crash the server, hang it, or spoil the next client's connection. */
+/** Seeded fuzzing: no input may crash or hang the server, or affect the next client's connection. */
 class HttpFuzzTest {
     private static final List<String> PIECES = List.of(
             "GET",

@@ -135,7 +135,7 @@ class PermissionsTest {
         }
     }
 
-    /** No server is called here. */
+    /** Fails every RPC. */
     private static final class Nobody implements Router {
         @Override
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** In virtual time. */
+/** Uses virtual time. */
 final class ReadStallDetectorTest {
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private boolean unfinished = true;

@@ -190,7 +190,7 @@ final class UploadTest {
         CompletableFuture<Void> ended = CompletableFuture.runAsync(() -> {
             try {
                 while (output.put(piece)) {
-                    // It ends when the connection is found closed.
+                    // Loop until the disconnect is detected.
                 }
             } catch (InterruptedException stopped) {
                 throw new IllegalStateException(stopped);

@@ -40,7 +40,7 @@ final class WriteStallDetectorTest {
         channel.finishAndReleaseAll();
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the tests let the client take it, or not
+    @SuppressWarnings("FutureReturnValueIgnored") // the test controls when the write completes
     private void writePiece() {
         channel.write(Unpooled.wrappedBuffer(new byte[PIECE]));
     }

@@ -19,7 +19,7 @@ public final class CheckTypes {
         return JsonReader.decode(json, CheckDefinitionCodec.INSTANCE, JsonMode.STRICT);
     }
 
-    /** A check of the node as it is registered. */
+    /** Returns a registered node check. */
     public static LocalCheck local(String fields) {
         CheckDefinition definition = definition(fields);
         return new LocalCheck(

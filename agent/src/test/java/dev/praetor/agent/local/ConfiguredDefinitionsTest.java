@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Covers config.md section 5. */
 class ConfiguredDefinitionsTest {
 
-    @SuppressWarnings("unchecked") // the tests give objects
+    @SuppressWarnings("unchecked") // the tests pass JSON objects
     private static Map<String, Object> tree(String json) {
         return (Map<String, Object>) JsonTree.parse(json.getBytes(StandardCharsets.UTF_8));
     }

@@ -33,7 +33,7 @@ class ReconfigurationTest {
             SidecarSettings.DEFAULTS,
             clock);
 
-    @SuppressWarnings("unchecked") // the tests give objects
+    @SuppressWarnings("unchecked") // the tests pass JSON objects
     private static Map<String, Object> tree(String json) {
         return (Map<String, Object>) JsonTree.parse(json.getBytes(StandardCharsets.UTF_8));
     }

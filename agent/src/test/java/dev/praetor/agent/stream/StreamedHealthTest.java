@@ -50,7 +50,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A client agent that follows services on a server whose events the test writes. */
+/** A client agent that streams service health from a server with scripted events. */
 final class StreamedHealthTest {
 
     private static final Duration LONG = Duration.ofMinutes(1);

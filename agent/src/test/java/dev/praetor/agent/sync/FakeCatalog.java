@@ -56,7 +56,7 @@ final class FakeCatalog implements Router {
     int reads;
 
     @Override
-    @SuppressWarnings("unchecked") // the method says which type its reply has
+    @SuppressWarnings("unchecked") // the method determines the response type
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         if (!holding) {
             return (Reply<RpcResponse<R>>) (Reply<?>) response(method, request);

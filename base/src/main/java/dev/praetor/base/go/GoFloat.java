@@ -9,7 +9,7 @@ public final class GoFloat {
 
     private GoFloat() {}
 
-    /** A finite number as {@code encoding/json} prints it: plain from 1e-6 up to below 1e21, else with an exponent. */
+    /** Formats a finite number like {@code encoding/json}, with an exponent outside [1e-6, 1e21). */
     public static String json(double value) {
         return value == 0 ? zero(value) : json(shortest(value));
     }
@@ -33,7 +33,7 @@ public final class GoFloat {
         return mantissa(number) + power;
     }
 
-    /** As {@code strconv} prints it in the format {@code g}, which Prometheus reads: plain from 1e-4 up to below 1e6. */
+    /** Formats like {@code strconv}'s {@code g} format for Prometheus, with an exponent outside [1e-4, 1e6). */
     public static String general(double value) {
         if (Double.isNaN(value)) {
             return "NaN";

@@ -5,7 +5,7 @@ import java.math.BigInteger;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Numbers and booleans as Go's {@code strconv} parses them, with its error texts. */
+/** Numbers and booleans as Go's {@code strconv} parses them, with its error messages. */
 public final class GoNumbers {
 
     /** More binary digits than any value in range has. */
@@ -39,8 +39,8 @@ public final class GoNumbers {
     }
 
     /**
-     * As {@code strconv.ParseInt(text, 0, bits)}: {@code 0b}, {@code 0o}, {@code 0} and {@code 0x} in front name the base,
-     * and digits may be grouped by underscores.
+     * As {@code strconv.ParseInt(text, 0, bits)}: {@code 0b}, {@code 0o}, {@code 0} and {@code 0x} prefixes select the
+     * base, and digits may be grouped by underscores.
      *
      * @throws GoParseException {@code strconv.ParseInt: parsing "x": invalid syntax} or {@code …: value out of range}
      */
@@ -151,7 +151,7 @@ public final class GoNumbers {
         return value;
     }
 
-    /** A number as {@code %v} prints it: the shortest form that reads back, with an exponent below -4 and from 6 on. */
+    /** Formats like {@code %v}: the shortest round-trip form, with an exponent outside [1e-4, 1e6). */
     public static String general(double value) {
         if (value == 0 || Double.isNaN(value) || Double.isInfinite(value)) {
             return value == 0

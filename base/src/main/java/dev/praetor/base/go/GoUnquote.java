@@ -18,7 +18,7 @@ public final class GoUnquote {
     }
 
     /**
-     * As {@code strconv.Unquote} of a literal in double quotes or backquotes. Bytes that are not UTF-8 come as U+FFFD.
+     * As {@code strconv.Unquote} of a literal in double quotes or backquotes. Bytes that are not UTF-8 become U+FFFD.
      *
      * @throws GoParseException {@code invalid syntax}
      */

@@ -30,10 +30,11 @@ public final class Hcl {
     }
 
     /**
-     * Like {@link #parse}, but for data files. A JSON object whose members are all objects stays intact instead of being split into one block per member.
+     * Like {@link #parse}, but for data files. A JSON object whose members are all objects stays intact instead of
+     * being split into one block per member.
      *
      * @param repeated receives the keys that are assigned more than once, up to {@link RepeatedKey#MAX_REPORTED}
-     * @throws HclException when it is not HCL
+     * @throws HclException if the input is invalid
      */
     public static Map<String, Object> parseData(byte[] text, List<RepeatedKey> repeated) throws HclException {
         List<Node.Item> items = items(text, Flattening.LISTS_ONLY);

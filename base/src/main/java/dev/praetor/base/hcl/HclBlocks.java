@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The value of an object or a block: a list of all objects with the same key, which is one in most cases. It is a
- * type of its own because Consul's errors give it another name than a list in brackets.
+ * The value of an object or a block: all objects with the same key, usually one. It is a separate type because Consul's
+ * errors name it differently from a bracketed list.
  */
 public final class HclBlocks extends AbstractList<Map<String, Object>> {
 

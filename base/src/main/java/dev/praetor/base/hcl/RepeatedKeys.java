@@ -16,7 +16,7 @@ final class RepeatedKeys {
         this.found = found;
     }
 
-    /** Adds them to a list, up to {@link RepeatedKey#MAX_REPORTED}. */
+    /** Adds repeated keys to {@code found}, up to {@link RepeatedKey#MAX_REPORTED}. */
     static void find(List<Node.Item> items, List<RepeatedKey> found) {
         new RepeatedKeys(found).inObject(items);
     }

@@ -129,7 +129,7 @@ final class TreeBuilder {
         return blocks;
     }
 
-    @SuppressWarnings("unchecked") // lists of values are made here only
+    @SuppressWarnings("unchecked") // only this class creates lists of values
     private static List<Object> own(List<?> list) {
         return (List<Object>) list;
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.event.KeyValuePair;
 
-/** hclog's JSON: one object a line, keys sorted, numbers and booleans bare. */
+/** The hclog JSON format: one object per line, with sorted keys and unquoted numbers and booleans. */
 final class JsonFormat implements LogFormat {
 
     private static final String HEX = "0123456789abcdef";

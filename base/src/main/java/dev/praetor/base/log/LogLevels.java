@@ -4,7 +4,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
-/** Consul's names of levels (config.md section 6, log_level). */
+/** Consul's log level names (config.md section 6, log_level). */
 public final class LogLevels {
 
     private LogLevels() {}

@@ -105,7 +105,7 @@ public final class StreamSink implements LogSink, AutoCloseable {
         }
     }
 
-    /** Bytes to write. {@code upTo} is the number of lines taken once they are written. */
+    /** Bytes to write. {@code upTo} is the number of accepted lines once they are written. */
     private record Batch(byte[] bytes, int length, long upTo) {}
 
     private synchronized @Nullable Batch next() {

@@ -81,7 +81,7 @@ public final class LineSink implements MetricSink {
         offer(name, labels, value, "ms");
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a value that finds no room is dropped
+    @SuppressWarnings("FutureReturnValueIgnored") // values are dropped when the queue is full
     private void offer(String name, List<Label> labels, double value, String type) {
         waiting.offer(form.line(name, labels, value, type, tags));
     }

@@ -8,7 +8,7 @@ import java.util.List;
  * @param prefix prepended to every name; may be empty
  * @param host the host name that follows the prefix in gauge names; empty for none
  * @param filters {@code +prefix} or {@code -prefix} rules on full names; the longest match wins
- * @param keepOthers whether to keep names that match no filter
+ * @param keepOthers whether to allow names that match no filter
  */
 public record MetricNames(String prefix, String host, List<String> filters, boolean keepOthers) {
 

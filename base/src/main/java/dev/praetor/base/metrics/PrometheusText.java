@@ -18,7 +18,7 @@ final class PrometheusText {
     private static final long WINDOW_NANOS = 10_000_000_000L;
     private static final double[] QUANTILES = {0.5, 0.9, 0.99};
 
-    /** One family: its lines by their labels, so that they come out sorted. */
+    /** A metric family, with its lines sorted by labels. */
     private record Family(String type, String help, SortedMap<String, String> series) {}
 
     private final MetricNames names;

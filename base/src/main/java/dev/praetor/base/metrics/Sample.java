@@ -84,7 +84,7 @@ public final class Sample {
         }
     }
 
-    /** Whether both intervals are empty and the last value is at least {@code keptMillis} old. */
+    /** Whether both intervals are empty and the last value is at least {@code idleMillis} old. */
     boolean isUnused(long nowMillis, long keptMillis) {
         return current.isEmpty() && complete.isEmpty() && nowMillis - touchedMillis >= keptMillis;
     }

@@ -23,7 +23,7 @@ public sealed interface ProcessStreams {
             this(input, output, output);
         }
 
-        @SuppressWarnings("ReferenceEquality") // the very same receiver
+        @SuppressWarnings("ReferenceEquality") // identity is intended
         boolean isMerged() {
             return output == errors;
         }

@@ -2,7 +2,7 @@ package dev.praetor.base.proxy;
 
 import java.io.IOException;
 
-/** A request cannot go through the proxy that the environment names. The message is the one that Go's programs show. */
+/** A request cannot use the proxy configured in the environment. The message matches Go's. */
 public final class ProxyException extends IOException {
 
     private static final long serialVersionUID = 1;

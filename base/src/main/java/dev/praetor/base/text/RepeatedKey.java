@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * A key that a file sets again in the same object, so that the earlier value is lost.
  *
- * @param path the keys that lead to it, itself last
- * @param line of the later occurrence, counted from 1
+ * @param path the full key path, ending with the repeated key
+ * @param line the 1-based line of the later occurrence
  * @param sameValue whether both occurrences have the same value
  */
 public record RepeatedKey(List<String> path, int line, boolean sameValue) {

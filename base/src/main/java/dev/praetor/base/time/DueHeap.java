@@ -79,7 +79,6 @@ final class DueHeap {
         tasks = Arrays.copyOf(tasks, capacity);
     }
 
-    /** Sifts a task up from an index. */
     private void rise(int from, WaitingTask task) {
         int position = from;
         while (position > 0) {
@@ -93,7 +92,6 @@ final class DueHeap {
         put(task, position);
     }
 
-    /** Sifts a task down from an index. */
     private void sink(int from, WaitingTask task) {
         int position = from;
         while (2 * position + 1 < size) {

@@ -28,7 +28,7 @@ final class TimerLoop implements Runnable {
     /** The minimum number of canceled tasks that triggers a purge. */
     static final int MIN_CANCELLED = 1024;
 
-    /** Only every so many cancellations wake the loop, because it may take a moment to respond. A power of two. */
+    /** Only every nth cancellation wakes the loop, because the loop may be slow to respond. A power of two. */
     private static final int BETWEEN_CALLS = 256;
 
     /** The sleep deadline while the loop is awake. It precedes every due time, because the clock starts at 0. */

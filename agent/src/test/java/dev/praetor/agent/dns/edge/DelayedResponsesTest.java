@@ -13,7 +13,7 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** Answers are dropped rather than late. */
+/** Late responses are dropped instead of sent. */
 final class DelayedResponsesTest {
 
     private final ManualClock clock = new ManualClock();

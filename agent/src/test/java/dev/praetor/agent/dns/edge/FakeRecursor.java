@@ -80,7 +80,7 @@ final class FakeRecursor implements AutoCloseable {
         return (query, tcp) -> List.of();
     }
 
-    /** An answer to a query, its records written as {@code TYPE data} with the question's name. */
+    /** Builds a response. Each record is given as {@code TYPE data} and gets the question's name. */
     static Message answer(Message query, int code, String... records) throws IOException {
         Message answer = new Message(query.getHeader().getID());
         answer.getHeader().setFlag(Flags.QR);

@@ -152,7 +152,7 @@ final class FixedCatalog implements Router {
         }
     }
 
-    @SuppressWarnings("unchecked") // the method says which type its reply has
+    @SuppressWarnings("unchecked") // the method determines the response type
     private <Q, R> RpcResponse<R> answer(Method<Q, R> method, Q request) {
         if (method.equals(HealthMethods.SERVICE_NODES)) {
             String name = ((ServiceSpecificRequest) request).serviceName();

@@ -26,7 +26,7 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** A DNS server on a free port of this machine, over a catalog that a test fills. Closed by the test. */
+/** A DNS server on a free loopback port, backed by a catalog that the test fills. */
 final class TestDns implements AutoCloseable {
 
     final FixedCatalog catalog = new FixedCatalog();
@@ -45,7 +45,7 @@ final class TestDns implements AutoCloseable {
         client = new RawDns(udp, tcp);
     }
 
-    /** A server with a configuration's {@code dns_config}, {@code recursors} and the like, as JSON. */
+    /** Starts a server with a JSON configuration fragment, such as {@code dns_config} or {@code recursors}. */
     static TestDns with(String fragment) throws IOException, ConfigException {
         return new TestDns(fragment, Clock.SYSTEM);
     }
@@ -80,12 +80,10 @@ final class TestDns implements AutoCloseable {
         return Message.newQuery(Record.newRecord(Name.fromString(name, Name.root), type, DClass.IN));
     }
 
-    /** Sends a query over TCP. */
     Message call(String name, int type) throws IOException {
         return new Message(client.overTcp(query(name, type).toWire()));
     }
 
-    /** Sends a query over UDP. */
     Message queryUdp(String name, int type) throws IOException {
         return new Message(client.overUdp(query(name, type).toWire()));
     }

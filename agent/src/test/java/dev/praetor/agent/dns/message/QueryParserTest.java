@@ -95,10 +95,10 @@ final class QueryParserTest {
                 try {
                     theirs = new Message(packet);
                 } catch (Exception e) {
-                    continue; // stricter about records that do not matter to us
+                    continue; // dnsjava is stricter about records that the parser ignores
                 }
                 if (theirs.getQuestion() == null) {
-                    continue; // a question that is cut, which we take as a real Consul does
+                    continue; // a truncated question, which the parser accepts as Consul does
                 }
                 assertThat(query.question().type())
                         .as("seed %d", seed)

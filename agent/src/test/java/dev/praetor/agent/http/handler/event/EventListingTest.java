@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** http-api.md row 95; what is ignored was measured with a real Consul. */
+/** http-api.md row 95; the ignored parameters were verified against Consul. */
 class EventListingTest {
 
     private static final String FIRST = "00000000-0000-0001-0000-000000000004";

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** http-api.md row 159; the verdicts are those of a real Consul. */
+/** http-api.md row 159; the expected results were recorded from Consul. */
 class MetricsPathTest {
 
     private static String verdict(MetricsPath paths, String part) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** http-api.md row 158; the neighbours are those that a real Consul showed. */
+/** http-api.md row 158; the expected neighbors were recorded from Consul. */
 class TopologyTest {
 
     private final List<CheckServiceNode> instances = new ArrayList<>();
