@@ -62,7 +62,7 @@ record Options(
           -steady=N      duration of steady, in seconds (default 300)\
         """;
 
-    /** A system under test. {@code place} is an address if {@code remote} is set, and an executable otherwise. */
+    /** A system under test. {@code location} is an address if {@code remote} is set, and an executable otherwise. */
     record Subject(String name, String place, boolean remote) {
 
         InetSocketAddress address() {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tables made with Go's own {@code time} package. */
+/** Expected values generated with Go's {@code time} package. */
 class GoDurationTest {
 
     @ParameterizedTest

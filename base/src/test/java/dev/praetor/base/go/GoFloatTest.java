@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** As Go 1.23 prints them. */
+/** Expected values are the output of Go 1.23. */
 class GoFloatTest {
 
     @ParameterizedTest

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Quoting, numbers and UTF-8; tables made with Go's own {@code strconv} and {@code encoding/json}. */
+/** Quoting, numbers and UTF-8; expected values generated with Go's {@code strconv} and {@code encoding/json}. */
 class GoTextTest {
 
     @Test

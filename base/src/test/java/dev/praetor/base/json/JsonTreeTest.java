@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Error texts: config.md section 1 and Go's encoding/json. */
+/** Error messages: config.md section 1 and Go's encoding/json. */
 class JsonTreeTest {
 
     private static Object parse(String text) {

@@ -62,7 +62,7 @@ class LogFormatTest {
                         + " from=127.0.0.1:45010 latency=\"103.664µs\"\n");
     }
 
-    /** Character by character, as a real 1.21.4 shows the queries of requests. */
+    /** Each character is quoted as Consul 1.21.4 quotes it in logged query strings. */
     @Test
     void quotesForEverythingUpToTheComma() {
         for (char c : " !$&'()*+,".toCharArray()) {

@@ -34,7 +34,7 @@ class DueHeapTest {
         assertThat(heap.size()).isZero();
     }
 
-    /** Against a sorted list, with times that repeat. */
+    /** Compares the heap with a list, using duplicate due times. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void alwaysReturnsTheEarliestTask(long seed) {

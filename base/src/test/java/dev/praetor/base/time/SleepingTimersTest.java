@@ -143,7 +143,7 @@ class SleepingTimersTest {
             });
         }
         assertThat(last.await(60, TimeUnit.SECONDS)).isTrue();
-        // A cancelled task may have run already, so at least one run for each that was not.
+        // A cancelled task may have run already, so the number of uncancelled tasks is a lower bound.
         await().until(() -> runs.get() >= threads * each);
     }
 

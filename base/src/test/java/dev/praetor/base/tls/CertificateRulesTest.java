@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Outputs of checks over TLS as a real 1.21.4 gives them, and Go's rules of names. */
+/** Covers Consul 1.21.4's output for TLS checks, and Go's hostname matching rules. */
 class CertificateRulesTest {
 
     private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");

@@ -148,7 +148,7 @@ final class IdentityTest {
                 .hasMessage("Error loading from CAPath: no CAs found");
         assertThatThrownBy(() -> CaCertificates.load(garbage.toString(), ""))
                 .hasMessage("failed to parse PEM: no certificate in " + garbage);
-        // A key whose line ends became "\\n", as environment variables have them.
+        // A key with escaped newlines, as often found in environment variables.
         Path key = Files.writeString(
                 directory.resolve("key"), "-----BEGIN PRIVATE KEY-----\\nSECRET\\n-----END PRIVATE KEY-----");
         assertThatThrownBy(() -> CaCertificates.load(key.toString(), ""))

@@ -25,7 +25,7 @@ final class TestPem {
         }
     }
 
-    /** What BouncyCastle writes of an object: PKCS #1 for RSA keys, SEC 1 for EC keys. */
+    /** Encodes an object as PEM with BouncyCastle: PKCS #1 for RSA keys, SEC 1 for EC keys. */
     static byte[] pem(Object object) {
         try {
             StringWriter text = new StringWriter();

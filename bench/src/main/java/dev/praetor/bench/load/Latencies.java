@@ -23,7 +23,7 @@ public final class Latencies {
         count = 0;
     }
 
-    /** Returns the nearest-rank percentile for a share between 0 and 1, or 0 if there are no samples. */
+    /** Returns the nearest-rank percentile for a quantile between 0 and 1, or 0 if there are no samples. */
     public long percentileNanos(double share) {
         if (count == 0) {
             return 0;

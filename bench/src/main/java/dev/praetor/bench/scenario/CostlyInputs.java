@@ -75,7 +75,7 @@ final class CostlyInputs {
                 target, time, Requests.get("/v1/connect/intentions/match?by=destination" + "&name=a".repeat(names)));
     }
 
-    /** Asks why access to a key with this many characters is allowed or denied. */
+    /** An access explanation for a key with this many characters. */
     static Cost explainSegment(Target target, int characters, Duration time) throws IOException {
         String body = "[{\"Resource\":\"key\",\"Access\":\"write\",\"Segment\":\"" + "s".repeat(characters) + "\"}]";
         return repeat(target, time, Requests.post("/v1/praetor/explain/access", body));

@@ -76,7 +76,7 @@ record Connection(Closeable socket, InputStream in, OutputStream out) implements
         Socket apply(Socket socket) throws IOException, ClientException;
     }
 
-    /** Runs {@code greeting} on the socket, and closes the socket if it fails. */
+    /** Runs {@code handshake} on the socket, and closes the socket if it fails. */
     static Connection greet(Socket socket, Greeting greeting) throws ClientException {
         String ends = formatAddress(socket.getLocalAddress()) + ":" + socket.getLocalPort() + "->"
                 + formatAddress(socket.getInetAddress()) + ":" + socket.getPort();

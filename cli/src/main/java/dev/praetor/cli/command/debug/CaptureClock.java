@@ -43,6 +43,6 @@ interface CaptureClock {
     /** Sleeps for {@code length} or until {@code end} completes, and returns whether it completed. */
     boolean pause(Duration length, CompletableFuture<?> end);
 
-    /** Waits up to {@code longest} for a future that is expected to complete soon. */
+    /** Waits up to {@code timeout} for a future that is expected to complete soon. */
     void await(Duration longest, CompletableFuture<?> end);
 }

@@ -227,7 +227,9 @@ class EntryRoundTripTest {
         return "/v1/config/" + entry.get("Kind") + "/" + name(entry);
     }
 
-    /** Asserts that every written value is stored in its place. The server may add defaults and omit empty objects. */
+    /**
+     * Asserts that every written value is stored at the same path. The server may add defaults and omit empty objects.
+     */
     private static void assertContains(Object stored, Object written, String path) {
         switch (written) {
             case Map<?, ?> members ->
