@@ -18,8 +18,8 @@ public final class CodecException extends Exception {
     }
 
     /**
-     * Creates an error that is only logged, as {@code logged}. If {@code logged} is {@code null}, it is sent to the
-     * peer instead.
+     * Creates an error that is only logged, as {@code logMessage}. If {@code logMessage} is {@code null}, it is sent to
+     * the peer instead.
      */
     public CodecException(String message, @Nullable String logged) {
         super(message, null, false, false);

@@ -25,7 +25,7 @@ final class Encryption {
 
     private Encryption() {}
 
-    /** Encrypts with version 1, leaving {@code room} bytes at the front for a header. */
+    /** Encrypts with version 1, leaving {@code headerSize} bytes at the front for a header. */
     static byte[] seal(Bytes key, byte[] plain, byte[] additional, int room) {
         byte[] nonce = new byte[NONCE];
         RANDOM.nextBytes(nonce);

@@ -83,7 +83,7 @@ final class NodeRecord {
 
     /**
      * Clears and returns the message saved by {@link #elsewhere(Alive, long)}, or {@code null} if there is none or it
-     * is older than {@code within}.
+     * is older than {@code maxAge}.
      */
     @Nullable
     Alive takeElsewhere(Duration within, long nowNanos) {

@@ -24,7 +24,7 @@ public interface Transport extends AutoCloseable {
     void send(InetSocketAddress address, byte[] packet);
 
     /**
-     * Sends one message over a new stream and, if {@code answered} is true, reads the response.
+     * Sends one message over a new stream and, if {@code expectResponse} is true, reads the response.
      *
      * @param message supplies the bytes, on a thread that may block
      * @param timeout applies to connecting, and again to the request and response

@@ -25,7 +25,9 @@ final class ConnectionMemory {
     private long reserved;
     private boolean closed;
 
-    /** The entry that was used last. A change goes out on all streams in a row, so it is usually the next one too. */
+    /**
+     * The most recently used entry. A change is sent to all streams consecutively, so the next lookup usually hits it.
+     */
     private @Nullable Queued recent;
 
     /** A response and the number of its queued parts, across all calls. */

@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client connection and its calls. Flow control windows are granted again as soon as data arrives, because requests that are sent in turn would otherwise
- * block each other (RFC 9113, section 5.2.2). {@link ConnectionMemory} bounds the memory instead. Owned by the connection's event loop.
+ * One client connection and its calls. Flow control windows are replenished as soon as data arrives, because
+ * interleaved requests would otherwise block each other (RFC 9113, section 5.2.2). {@link ConnectionMemory} bounds the
+ * memory instead. Owned by the connection's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection and its calls.
 final class ServerConnection extends Http2EventAdapter {

@@ -4,8 +4,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
- * Counts the frames that wait for the socket as memory, and closes the connection of a client that keeps sending without reading. Flow control limits only messages, so headers and
- * acknowledgements would otherwise pile up in the socket's queue. Owned by the connection's event loop.
+ * Charges queued outbound frames to the memory budget, and closes the connection of a client that keeps sending without
+ * reading. Flow control limits only messages, so headers and acknowledgements would otherwise pile up in the socket's
+ * queue. Owned by the connection's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // There is no need to wait for a close.
 final class WriteBacklog extends ChannelInboundHandlerAdapter {

@@ -128,7 +128,7 @@ record PermissionRow(
         return resource().equals("key") ? List.of("deny", "read", "list", "write") : List.of("deny", "read", "write");
     }
 
-    /** The rule as the row has it. */
+    /** Returns the row's own rule at the given access level. */
     private String exact(String level) {
         if (name().isEmpty() && !rule.endsWith("_prefix")) {
             return rule + " = \"" + level + "\"";

@@ -25,7 +25,7 @@ final class RandomPolicies {
         this.nameless = nameless;
     }
 
-    /** The rules of up to three policies. */
+    /** Returns the rules of up to three policies. */
     List<String> next() {
         List<String> policies = new ArrayList<>();
         for (int count = random.nextInt(4); count > 0; count--) {

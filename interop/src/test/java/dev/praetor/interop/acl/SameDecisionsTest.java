@@ -37,7 +37,7 @@ final class SameDecisionsTest {
 
     private static final int TOKENS = 40;
 
-    /** The most checks that Consul accepts in one request. */
+    /** The maximum number of checks that Consul accepts in one request. */
     private static final int REQUESTS = 64;
 
     private static final int ROUNDS = 2;

@@ -23,7 +23,7 @@ final class CitedPagesTest {
 
     private static final Path ROOT = Path.of(System.getProperty("maven.multiModuleProjectDirectory", ".."));
 
-    /** A page's name, and the number that follows it, if one does. Letters before the name belong to another file's name. */
+    /** Matches a page name and an optional section number, but not the end of a longer file name. */
     private static final Pattern CITATION = Pattern.compile(
             "(?<![\\w/.-])([A-Za-z][A-Za-z-]*)\\.md(?:,?(?: end of)? (?:sections?|rows?)?\\s*(\\d+(?:\\.\\d+)*))?");
 
@@ -53,7 +53,7 @@ final class CitedPagesTest {
         }
     }
 
-    /** Comments break lines between a page's name and its number. */
+    /** Joins lines, because a comment may wrap between a page name and its section number. */
     private static String oneLine(String source) {
         return source.replaceAll("\\s*\\n\\s*(?:\\*|//)?\\s*", " ");
     }
@@ -65,7 +65,7 @@ final class CitedPagesTest {
                 .find();
     }
 
-    /** The text of a page, empty if there is none of that name. */
+    /** Returns the text of a page, or an empty string if it does not exist. */
     private String page(String name) {
         return pages.computeIfAbsent(
                 name,
@@ -79,7 +79,7 @@ final class CitedPagesTest {
                         .orElse(""));
     }
 
-    /** A page's name at the beginning of a sentence. */
+    /** Undoes the capitalization of a page name at the start of a sentence. */
     private static String lowerCase(String name) {
         return Character.toLowerCase(name.charAt(0)) + name.substring(1);
     }

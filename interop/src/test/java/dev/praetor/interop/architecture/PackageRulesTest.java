@@ -112,8 +112,8 @@ final class PackageRulesTest {
             .because("Bolt and Hessian on a cluster port were a remote code execution elsewhere");
 
     /**
-     * {@code client.grpc} cannot use ours, and looks up only what services were registered with. Neither can the
-     * client's {@code SocketTransport}, whose hosts {@code Address.parse} has checked.
+     * {@code client.grpc} cannot use our address parser, and resolves only registered service addresses. The same goes
+     * for the client's {@code SocketTransport}, whose hosts {@code Address.parse} has checked.
      */
     @ArchTest
     static final ArchRule numbersAreNotResolvedAsHosts = noClasses()

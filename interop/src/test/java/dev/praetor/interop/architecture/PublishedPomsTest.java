@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The POMs that applications download. */
 final class PublishedPomsTest {
 
-    /** An application's build would search it for every transitive dependency. */
+    /** An application's build would search a declared repository for every transitive dependency. */
     @ParameterizedTest
     @ValueSource(strings = {".", "sdk/bom", "sdk/client", "sdk/client-grpc", "sdk/testing"})
     void declaresNoRepository(String module) throws IOException {

@@ -77,7 +77,7 @@ final class ClientGrpcTest {
                 .build();
     }
 
-    /** Starts a server and registers it. */
+    /** Starts a server and registers it with the agent. */
     private Registration begin(String name, Service service) throws IOException {
         GrpcEcho server = new GrpcEcho(name);
         servers.add(server);

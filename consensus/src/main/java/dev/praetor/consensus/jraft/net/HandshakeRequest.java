@@ -36,7 +36,7 @@ record HandshakeRequest(
     }
 
     /**
-     * @throws MalformedFrameException if the frame is not a valid greeting
+     * @throws MalformedFrameException if the frame is not a valid handshake request
      */
     static HandshakeRequest read(ByteBuf in) {
         if (in.readableBytes() < MAGIC.length + 2) {
