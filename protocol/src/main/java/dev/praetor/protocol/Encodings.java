@@ -3,17 +3,17 @@ package dev.praetor.protocol;
 import java.util.function.Supplier;
 
 /**
- * Caches the encodings of one result. Each is computed once and shared by all readers. The caller's key, the form, must
+ * Caches the encodings of one result. Each is computed once and shared by all readers. The caller's key must
  * cover the format and anything else that affects the bytes, such as a filter or address translation. Thread-safe.
  */
 public interface Encodings {
 
     /**
-     * Returns the bytes for a form, calling the encoder on a cache miss. The array is shared and must not be modified.
+     * Returns the bytes for a key, calling the encoder on a cache miss. The array is shared and must not be modified.
      */
     byte[] get(Object form, Supplier<byte[]> encoder);
 
-    /** Returns whether the form is currently cached, so that {@link #get} is cheap. */
+    /** Returns whether the key is currently cached, so that {@link #get} is cheap. */
     default boolean contains(Object form) {
         return false;
     }

@@ -18,7 +18,7 @@ public record PrimaryForwarding<Q>(
     public interface Condition<Q> {
 
         /**
-         * Evaluated in secondary datacenters, and in the primary if {@code keeps} is set.
+         * Evaluated in secondary datacenters, and in the primary if {@code appliesInPrimary} is set.
          *
          * @param accessControl whether ACLs are enabled
          * @param tokens whether this datacenter stores tokens, both replicated and local

@@ -5,13 +5,13 @@ package dev.praetor.model.request;
  * 4.14).
  */
 public final class HealthFilter {
-    /** All. */
+    /** All instances. */
     public static final int NONE = 0;
 
-    /** Those without a critical check. */
+    /** Instances without a critical check. */
     public static final int NOT_CRITICAL = 1;
 
-    /** Those whose checks all pass. */
+    /** Instances whose checks all pass. */
     public static final int ONLY_PASSING = 2;
 
     private HealthFilter() {}

@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Further keys that JSON decoding accepts for the component, snake_case ones as a rule. */
+/** Alternative JSON keys for the component, usually in snake_case. */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.RECORD_COMPONENT)
 public @interface Alias {

@@ -3,7 +3,7 @@ package dev.praetor.model.wire;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** Base64 into a buffer. */
+/** Writes Base64 into a byte buffer. */
 final class Base64Digits {
 
     /** From this size, the JDK's vectorized encoder is faster despite the extra copy. */

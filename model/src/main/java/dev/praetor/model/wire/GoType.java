@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The named Go type of a component that is a string, number or list to us, as JSON decoding errors print it ({@code
+ * The named Go type of a component that is a string, number or list in Java, as JSON decoding errors print it ({@code
  * types.CheckID}).
  */
 @Retention(RetentionPolicy.CLASS)

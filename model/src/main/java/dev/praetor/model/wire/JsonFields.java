@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON keys of one Go struct, with what decoding errors say about it. Immutable. */
+/** The JSON keys of one Go struct, with the names that decoding errors use. Immutable. */
 public final class JsonFields {
 
     /** The index of a field that the record does not have. */

@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Printed in JSON before all components that are not marked so: Go types with an encoder of their own do that. */
+/** Written to JSON before all unmarked components, as Go types with a custom encoder do. */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.RECORD_COMPONENT)
 public @interface JsonFirst {}

@@ -126,7 +126,7 @@ final class JsonScanner {
         at++;
     }
 
-    /** Closes what ends here and moves to the next value; false when the outermost value is complete. */
+    /** Closes finished containers and moves to the next value. Returns false when the outermost value is complete. */
     private boolean afterValue() {
         while (depth > 0) {
             skipSpace();

@@ -2,7 +2,7 @@ package dev.praetor.model.wire;
 
 import dev.praetor.base.go.GoUtf8;
 
-/** Strings of JSON whose syntax was checked. */
+/** Decodes JSON strings whose syntax has already been validated. */
 final class JsonStrings {
 
     private JsonStrings() {}

@@ -33,7 +33,7 @@ final class JsonTextReader implements JsonReader {
     /** How deep decoded values may nest. */
     static final int MAX_DEPTH = 512;
 
-    /** The Go type of durations that have a decoder of their own. */
+    /** The Go type of durations that have a custom decoder. */
     private static final String READABLE = "api.ReadableDuration";
 
     private static final Duration SHORTEST = Duration.ofNanos(1_000);

@@ -60,7 +60,7 @@ public final class MsgpackWriter extends ValueWriter {
         return out.finish();
     }
 
-    /** A single byte as it is, for the type that goes before a log entry. */
+    /** Writes one raw byte, such as the type that precedes a log entry. */
     public void rawByte(int value) {
         one(value);
     }

@@ -1,6 +1,6 @@
 package dev.praetor.model.wire;
 
-/** Decimal digits into a byte buffer. */
+/** Writes decimal numbers into a byte buffer. */
 final class Numbers {
 
     private Numbers() {}

@@ -108,7 +108,7 @@ record NaiveFilter(String text, Predicate<NodeService> holds) {
         };
     }
 
-    /** A key that is missing: reference/semantics.md 15.6. */
+    /** Covers missing keys (reference/semantics.md 15.6). */
     private static NaiveFilter key(Random random) {
         String key = word(random);
         String expected = word(random);

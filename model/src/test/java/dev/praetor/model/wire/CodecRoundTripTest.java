@@ -97,7 +97,7 @@ class CodecRoundTripTest {
         }
         byte[] zero = MsgpackWriter.encode(codec.zero(), codec);
         assertThat(MsgpackReader.decode(zero, codec)).isEqualTo(codec.zero());
-        // Structs may come without any member; some records stand for a Go list.
+        // A struct may have no members, and some records are encoded as a Go list.
         boolean list = (zero[0] & 0xf0) == 0x90;
         assertThat(MsgpackReader.decode(new byte[] {(byte) (list ? 0x90 : 0x80)}, codec))
                 .isEqualTo(codec.zero());

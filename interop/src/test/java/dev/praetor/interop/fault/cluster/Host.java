@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The environment of one server: its address, its ports and how to run a program there. */
+/** The environment of one server: its address, its ports and how to run a command there. */
 interface Host extends Closeable {
 
     /** The IP address of the server. */
@@ -25,7 +25,7 @@ interface Host extends Closeable {
     /** The address at which the test process reaches the HTTP API. */
     SocketAddress http();
 
-    /** Returns a command that runs a program in this place, with no wrapper process left in between. */
+    /** Returns a command that runs a program on this host, with no wrapper process left in between. */
     List<String> command(List<String> program);
 
     /** The data directory as the server sees it. */

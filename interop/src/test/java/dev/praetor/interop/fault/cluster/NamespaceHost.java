@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A place in a {@link Network}. The HTTP API uses a Unix socket, which is reachable across network namespaces. */
+/** A host in a {@link Network}. The HTTP API uses a Unix socket, which is reachable across network namespaces. */
 record NamespaceHost(
         NamespaceHolder holder, String address, Map<String, Integer> ports, Path directory, boolean hasOwnDisk)
         implements Host {

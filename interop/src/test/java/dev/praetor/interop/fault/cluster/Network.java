@@ -96,7 +96,7 @@ final class Network implements Closeable {
     }
 
     /**
-     * Adds a place for a server.
+     * Adds a host for a server.
      *
      * @param address a unique address
      * @param directory a short path, because Unix socket paths are limited to 107 bytes
