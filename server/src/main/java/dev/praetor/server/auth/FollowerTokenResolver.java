@@ -25,7 +25,7 @@ public final class FollowerTokenResolver implements TokenResolver {
     /** Secrets created through the API are UUIDs. */
     private static final int MAX_SECRET_LENGTH = 256;
 
-    /** Pauses double up to the last one, which makes about two seconds in total. */
+    /** The backoff doubles up to the maximum, for a total wait of about two seconds. */
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(1);
 
     private static final Duration MAX_BACKOFF = Duration.ofMillis(1024);

@@ -49,7 +49,9 @@ public final class Filters {
         }
     }
 
-    /** Whether the metadata contains all wanted pairs. An empty value matches only an empty value (http-api.md 1.2). */
+    /**
+     * Whether the metadata contains all expected pairs. An empty value matches only an empty value (http-api.md 1.2).
+     */
     public static boolean hasMeta(@Nullable Map<String, String> meta, Map<String, String> expected) {
         for (Map.Entry<String, String> pair : expected.entrySet()) {
             if (meta == null || !pair.getValue().equals(meta.get(pair.getKey()))) {
@@ -60,7 +62,8 @@ public final class Filters {
     }
 
     /**
-     * Whether all wanted tags are present, ignoring case (http-api.md row 73). The wanted tags come from {@link #tags}.
+     * Whether all expected tags are present, ignoring case (http-api.md row 73). The expected tags come from {@link
+     * #tags}.
      */
     public static boolean hasTags(@Nullable List<String> tags, List<String> expected) {
         for (String tag : expected) {

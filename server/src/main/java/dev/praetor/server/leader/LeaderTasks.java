@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the leader's tasks with a term and stops them with it, and logs who leads. A task that throws is restarted and
- * does not affect the others. State is owned by the leader's executor, which runs one task at a time.
+ * Starts the leader's tasks with a term and stops them with it, and logs leader changes. A task that throws is
+ * restarted and does not affect the others. State is owned by the leader's executor, which runs one task at a time.
  */
 public final class LeaderTasks {
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Admission rule for the LAN pool. Agents must belong to this datacenter, have unique IDs and use no Consul Enterprise
- * features (wire-gossip.md section 10). Members that are not agents, such as plain Serf programs, are also admitted.
+ * features (wire-gossip.md section 10). Members that are not agents, such as plain Serf nodes, are also admitted.
  *
  * @param nodeName this agent's node name
  * @param nodeId this agent's node ID

@@ -48,7 +48,7 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
         return text.length() <= EXCERPT_LENGTH ? text : text.substring(0, EXCERPT_LENGTH) + "…";
     }
 
-    /** The body as a tree of {@link JsonText}; null if it is not JSON. */
+    /** Returns the body as a {@link JsonText} tree, or null if it is not JSON. */
     public @Nullable Object json() {
         try {
             return JsonText.read(text());
@@ -58,9 +58,9 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
     }
 
     /**
-     * The body of a successful read of a list.
+     * Returns the body of a successful read of a list.
      *
-     * @throws UnreadableException if it is anything else, which must not pass for an empty list
+     * @throws UnreadableException if it is anything else, so that it is not mistaken for an empty list
      */
     public List<?> list() {
         if (status == 200 && json() instanceof List<?> list) {
@@ -112,7 +112,7 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
     }
 
     /**
-     * This, if the request succeeded or read something that does not exist.
+     * Returns this response if the request succeeded or read something that does not exist.
      *
      * @throws RefusedException with the agent's message otherwise
      */
@@ -153,12 +153,12 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
         return new RefusedException(request + " returned " + status + ": " + excerpt() + "." + advice);
     }
 
-    /** For a response to a read that no agent would send. */
+    /** Returns the exception for a read response that no agent would send. */
     public UnreadableException unreadable() {
         return new UnreadableException("Unexpected response (" + status + "): " + excerpt() + "." + CHECK_ADDRESS);
     }
 
-    /** For a response to a write that neither confirms nor rejects it. */
+    /** Returns the exception for a response that neither confirms nor rejects a write. */
     public UncertainException unconfirmed(Request request) {
         return new UncertainException(
                 request + " was not confirmed; the response was " + status + ": " + excerpt() + "." + CHECK_ADDRESS);

@@ -8,7 +8,7 @@ import java.util.List;
  * The connection state shared by calls, watches and registrations.
  *
  * @param thread the client's event loop
- * @param contact backs {@code status().silence()}
+ * @param contact tracks outages for {@code status()}
  * @param limit the timeout of one call
  */
 public record Agents(

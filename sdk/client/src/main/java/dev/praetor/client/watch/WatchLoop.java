@@ -57,7 +57,7 @@ public final class WatchLoop {
     private int permanentFailures;
     private volatile String lastFailure = "no response";
 
-    /** The followers that have not received {@link #latest}, because they are new or a permission is missing. */
+    /** The listeners that have not received {@link #latest}, because they are new or a permission is missing. */
     private final Set<WatchLoopListener> behind = new HashSet<>();
 
     private Future<?> pending = new CompletableFuture<>();

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The Config of an {@code aws-iam} auth method.
  *
- * @param principals the ARNs that may log in; with {@code details}, an ARN may end in {@code *}
+ * @param principals the ARNs that may log in; with {@code entityDetails}, an ARN may end in {@code *}
  * @param details whether to also fetch the role or user, for its path and tags
  * @param tags the tags available to binding rules
  * @param serverId the server ID that requests must be signed with; empty to accept any

@@ -28,7 +28,7 @@ final class KeyDocuments {
         return redirects.follow(WebRequest.get(url, Map.of("Accept", List.of("*/*"))));
     }
 
-    /** How long a document may be cached: what {@code Cache-Control} says, between a second and an hour. */
+    /** Returns the cache lifetime from {@code Cache-Control}, clamped to between a second and an hour. */
     static Duration lifetime(WebResponse response) {
         Duration lifetime = DEFAULT_LIFETIME;
         for (String part : response.header("cache-control").split(",", -1)) {

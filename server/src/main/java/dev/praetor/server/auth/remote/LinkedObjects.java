@@ -43,8 +43,8 @@ final class LinkedObjects<T> {
     }
 
     /**
-     * Returns the objects that exist, by ID. Fails like {@link AclCalls} if a fetch fails and the cache cannot stand
-     * in.
+     * Returns the objects that exist, by ID. Fails like {@link AclCalls} if a fetch fails and there is no cached
+     * fallback.
      */
     Reply<Map<String, T>> find(ACLToken token, Collection<String> ids) {
         long now = clock.nanoTime();

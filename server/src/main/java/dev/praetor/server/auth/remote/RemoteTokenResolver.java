@@ -199,7 +199,7 @@ public final class RemoteTokenResolver {
         });
     }
 
-    @SuppressWarnings("ReferenceEquality") // NOTHING is a singleton
+    @SuppressWarnings("ReferenceEquality") // EMPTY is a singleton
     private Reply<Permissions> permissions(ACLToken token) {
         if (PermissionsFactory.isExpired(token, Instant.ofEpochMilli(clock.wallMillis()))) {
             return Reply.failed(TokenResolver.unknown(token.secretId()));

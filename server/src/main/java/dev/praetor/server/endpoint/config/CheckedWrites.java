@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes and deletes config entries after checking permissions on the stored entry. If the token is limited to some
  * names, the command is a check-and-set against the entry that was checked, and is repeated on a conflict: a concurrent
- * write cannot put a protected entry in its way. Thread-safe.
+ * write cannot make it overwrite a protected entry. Thread-safe.
  */
 final class CheckedWrites {
 

@@ -22,8 +22,8 @@ public final class Failover {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.prepared-query");
 
     /**
-     * How long a target may stay silent before the next one is queried too. Gossip needs far longer to detect a hanging
-     * datacenter.
+     * How long to wait for a target's response before the next one is queried too. Gossip needs far longer to detect a
+     * hanging datacenter.
      */
     private static final Duration NEXT_TARGET_DELAY = Duration.ofSeconds(2);
 

@@ -11,9 +11,9 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
- * Makes attempts in order until one gives an acceptable value. The next attempt starts when the newest one ends or
- * stays silent for a delay; a silent one keeps running and may still win. Guarded by this object's lock, which is not
- * held while an attempt starts or the result is delivered.
+ * Makes attempts in order until one gives an acceptable value. The next attempt starts when the newest one ends or is
+ * still pending after a delay; a slow attempt keeps running and may still win. Guarded by this object's lock, which is
+ * not held while an attempt starts or the result is delivered.
  */
 final class StaggeredAttempts<T> {
 
