@@ -17,12 +17,12 @@ public record Pacing(long freeNanos, int failures, Duration first) {
     private static final int BURST = 5;
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(16);
 
-    /** Returns the initial pace for policies, roles and tokens. */
+    /** Returns the initial pacing for policies, roles and tokens. */
     public static Pacing forAcls(long nowNanos) {
         return new Pacing(nowNanos, 0, Duration.ofSeconds(2));
     }
 
-    /** Returns the initial pace for all other kinds. */
+    /** Returns the initial pacing for all other kinds. */
     public static Pacing standard(long nowNanos) {
         return new Pacing(nowNanos, 0, Duration.ofSeconds(1));
     }
@@ -44,18 +44,18 @@ public record Pacing(long freeNanos, int failures, Duration first) {
         return pause.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : pause;
     }
 
-    /** Returns the pace after a round starts. */
+    /** Returns the pacing after a round starts. */
     public Pacing started(long nowNanos) {
         long from = freeNanos - nowNanos > 0 ? freeNanos : nowNanos;
         return new Pacing(from + INTERVAL_NANOS, failures, first);
     }
 
-    /** Returns the pace after a round succeeds. */
+    /** Returns the pacing after a round succeeds. */
     public Pacing succeeded() {
         return new Pacing(freeNanos, 0, first);
     }
 
-    /** Returns the pace after a round fails. */
+    /** Returns the pacing after a round fails. */
     public Pacing failed() {
         return new Pacing(freeNanos, failures + 1, first);
     }

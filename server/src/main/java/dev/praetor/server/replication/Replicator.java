@@ -46,7 +46,7 @@ public final class Replicator<S, R> implements LeaderTask {
 
     /**
      * @param needsToken whether replication requires a replication token
-     * @param firstPace creates a new leader's initial pace from the monotonic time
+     * @param firstPace creates a new leader's initial pacing from the monotonic time
      */
     public Replicator(
             ReplicatedKind<S, R> kind,

@@ -16,12 +16,12 @@ import java.util.function.Supplier;
 public record Placement(String datacenter, LeaderHold hold) {
 
     /**
-     * Dispatches a request. {@code here} and {@code atLeader} may run more than once, but only after an attempt that
+     * Dispatches a request. {@code local} and {@code atLeader} may run more than once, but only after an attempt that
      * had no effect.
      *
      * @param routing the request's routing rules
      * @param here handles it in this process; throws {@link TryAgainException} if it cannot yet and had no effect
-     * @param atLeader forwards it to the leader; the same as {@code here} on a standalone server
+     * @param atLeader forwards it to the leader; the same as {@code local} on a standalone server
      * @param elsewhere forwards it to the named datacenter
      */
     public <Q, T> Reply<T> dispatch(

@@ -14,7 +14,7 @@ import java.util.function.Function;
  * like a consistent read, or a stale read if the request allows it; a restore is routed like a write. Thread-safe.
  *
  * @param here runs the operation on this server
- * @param atLeader forwards it to the leader; the same as {@code here} on a standalone server
+ * @param atLeader forwards it to the leader; the same as {@code local} on a standalone server
  * @param elsewhere forwards it to the named datacenter
  */
 public record RoutedSnapshots(

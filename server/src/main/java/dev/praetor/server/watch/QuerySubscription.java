@@ -9,7 +9,7 @@ import dev.praetor.state.Indexed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds a follower by repeating a blocking query after each change. Each read is a separate task on the engine's
+ * Feeds a subscriber by repeating a blocking query after each change. Each read is a separate task on the engine's
  * executor and starts after the previous one ends, so {@link #seen} is never accessed concurrently. This object's lock
  * guards the other state.
  */
@@ -79,7 +79,7 @@ public final class QuerySubscription<T> implements AutoCloseable {
         return closed;
     }
 
-    /** Cancels the subscription. The follower may still receive a change that is in flight. */
+    /** Cancels the subscription. The subscriber may still receive a change that is in flight. */
     @Override
     public void close() {
         Reply<RpcResponse<Indexed<T>>> last;

@@ -26,7 +26,8 @@ public record Read<T, V, R>(
         boolean atOnce) {
 
     /**
-     * Builds a response from data and metadata. Must be pure: the same query, sight and rule must always produce the
+     * Builds a response from data and metadata. Must be pure: the same query, ACL filter and rule must always produce
+     * the
      * same response data, because its encoding is shared.
      */
     @FunctionalInterface

@@ -197,7 +197,8 @@ final class Subscription<T> {
     }
 
     /**
-     * Returns the view for a sight and a rule, creating it if needed. Returns {@code null} if this subscription is
+     * Returns the view for an ACL filter and a rule, creating it if needed. Returns {@code null} if this subscription
+     * is
      * closed.
      */
     synchronized <V> @Nullable View<T, V> acquire(ViewRule<T, T> viewRule, ViewRule<T, V> rule) {
@@ -213,7 +214,7 @@ final class Subscription<T> {
         return created;
     }
 
-    /** Returns the view for a sight and a rule, if it exists. */
+    /** Returns the view for an ACL filter and a rule, if it exists. */
     @SuppressWarnings("unchecked") // Equal rules have the same result type.
     <V> @Nullable View<T, V> find(ViewRule<T, T> viewRule, ViewRule<T, V> rule) {
         for (View<T, ?> view : views) {

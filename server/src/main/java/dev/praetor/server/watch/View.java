@@ -43,7 +43,7 @@ final class View<T, V> {
         }
     }
 
-    /** Returns whether this view has the given sight and rule. */
+    /** Returns whether this view has the given ACL filter and rule. */
     boolean is(ViewRule<?, ?> wantedSight, ViewRule<?, ?> wantedRule) {
         return viewRule.equals(wantedSight) && rule.equals(wantedRule);
     }

@@ -139,9 +139,9 @@ public final class Watches implements CommitListener {
 
     /**
      * Delivers a query's current result and every change until the returned handle is closed. Evaluation is shared with
-     * identical reads and followers.
+     * identical reads and subscribers.
      *
-     * @param viewRule the follower's ACL filter
+     * @param viewRule the subscriber's ACL filter
      */
     public <T> QuerySubscription<T> follow(Query<T> query, ViewRule<T, T> viewRule, QuerySubscriber<T> follower) {
         Read<T, T, Indexed<T>> read = new Read<>(
@@ -193,7 +193,7 @@ public final class Watches implements CommitListener {
         return view.response(read.assembly());
     }
 
-    @SuppressWarnings("ReferenceEquality") // A sight that filters nothing returns the same instance.
+    @SuppressWarnings("ReferenceEquality") // A view rule that filters nothing returns the same instance.
     private <T, V, R> RpcResponse<R> once(Read<T, V, R> read, Indexed<T> found) {
         T allowed = read.viewRule().see(found.value());
         QueryMeta meta = meta(found.index()).filteredByAcls(allowed != found.value());

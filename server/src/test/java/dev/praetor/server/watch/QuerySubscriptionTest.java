@@ -92,7 +92,7 @@ class QuerySubscriptionTest {
         assertThat(received).hasSize(1);
     }
 
-    /** A result is encoded once and shared by all of its followers. */
+    /** A result is encoded once and shared by all of its subscribers. */
     @Test
     void equalResultsShareTheirBytes() {
         follow();

@@ -33,7 +33,7 @@ public final class CatalogReads {
     }
 
     /**
-     * The only node whose ID begins with at least two hexadecimal digits, dashes aside; null when there are several.
+     * Looks up a node by an ID prefix of at least two hex digits, ignoring dashes; null if it is ambiguous.
      * An odd last character is ignored as in Consul.
      */
     static @Nullable Node nodeByIdPrefix(StateReader state, Scope scope, String start) {
@@ -100,7 +100,7 @@ public final class CatalogReads {
                 .toList();
     }
 
-    /** The checks of one service on a node, by ID; with the empty service ID those of the node itself. */
+    /** The checks of one service on a node, by ID; an empty service ID selects the node checks. */
     public static List<HealthCheck> checks(StateReader state, String node, String serviceId) {
         return state.table(CatalogTables.CHECKS)
                 .rows(CatalogTables.CHECKS_BY_SERVICE_ID)

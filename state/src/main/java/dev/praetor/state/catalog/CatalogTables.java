@@ -55,14 +55,14 @@ public final class CatalogTables {
             check -> checkKey(check.node(), check.checkId()),
             check -> check.raftIndex().modifyIndex());
 
-    /** Checks by node and service ID; those of the node itself have the empty ID. */
+    /** Checks by node and service ID; node checks have an empty service ID. */
     public static final Index<HealthCheck> CHECKS_BY_SERVICE_ID = CHECKS.index(check -> new KeyBuilder()
             .name(check.node())
             .name(check.serviceId())
             .name(check.checkId())
             .build());
 
-    /** Checks of services by the name of the service, then by node. */
+    /** Service checks by service name, then by node. */
     public static final Index<HealthCheck> CHECKS_BY_SERVICE_NAME =
             CHECKS.index(check -> check.serviceName().isEmpty()
                     ? null

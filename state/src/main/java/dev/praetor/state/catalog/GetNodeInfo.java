@@ -13,7 +13,7 @@ import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Scope;
 import org.jspecify.annotations.Nullable;
 
-/** A node with its services and checks, both by ID; null when there is none of that name. */
+/** A node with its services and checks, both by ID; null if the node does not exist. */
 public record GetNodeInfo(Scope scope, String node) implements Query<@Nullable NodeInfo> {
 
     public GetNodeInfo {

@@ -31,7 +31,7 @@ public final class TagCounts extends AbstractMap<String, Integer> {
         return new TagCounts(editor.freeze());
     }
 
-    /** Returns a version in which {@code change} is added to the count of each tag. Tags that reach zero are dropped. */
+    /** Returns a version in which {@code delta} is added to the count of each tag. Tags that reach zero are dropped. */
     public TagCounts plus(List<String> tags, int change) {
         if (tags.isEmpty()) {
             return this;

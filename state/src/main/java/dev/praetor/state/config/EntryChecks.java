@@ -70,7 +70,7 @@ final class EntryChecks {
         ServiceGraph.require(entries, ChainChecks.forSingleWrite(), entry, true);
     }
 
-    /** Permissive mode has to be allowed when it is switched on, not while it stays on. */
+    /** The mesh config entry must allow permissive mode only at the time it is enabled. */
     private static void requirePermission(Entries entries, String mode, String before) {
         if (!mode.equals(PERMISSIVE) || before.equals(PERMISSIVE)) {
             return;

@@ -28,7 +28,7 @@ public final class KeyStore {
         return KeyReads.get(transaction, key);
     }
 
-    /** Sets value, flags and lock index of a key and keeps its holder. */
+    /** Sets a key's value, flags and lock index, keeping its lock holder. */
     public void set(DirEntry entry) {
         DirEntry present = get(entry.key());
         write(entry, present, entry.lockIndex(), present == null ? "" : present.session());

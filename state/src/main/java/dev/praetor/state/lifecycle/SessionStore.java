@@ -125,7 +125,7 @@ public final class SessionStore {
         new CheckStore(transaction).followSession(session, false);
     }
 
-    /** Ends all sessions of a node that is gone. */
+    /** Destroys all sessions of a deleted node. */
     public void destroyOfNode(String node) {
         List<Session> sessions = transaction
                 .table(SessionTables.SESSIONS)
@@ -137,7 +137,7 @@ public final class SessionStore {
         }
     }
 
-    /** Ends all sessions that depend on a check, which is gone or critical. */
+    /** Destroys all sessions that depend on a deleted or critical check. */
     public void destroyOfCheck(String node, String checkId) {
         List<SessionCheck> dependents = transaction
                 .table(SessionTables.SESSION_CHECKS)

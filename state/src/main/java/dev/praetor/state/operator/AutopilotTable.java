@@ -24,7 +24,7 @@ public final class AutopilotTable {
 
     private AutopilotTable() {}
 
-    /** The settings; null until they were written. */
+    /** Returns the settings, or null if they have not been written yet. */
     public static @Nullable AutopilotConfig read(StateReader state) {
         return state.table(AUTOPILOT).rows().get(KEY);
     }

@@ -20,7 +20,7 @@ public final class SessionTables {
             session -> sessionKey(session.id()),
             session -> session.raftIndex().modifyIndex());
 
-    /** Sessions by node, those of a node by ID. */
+    /** Sessions by node, then by ID. */
     public static final Index<Session> SESSIONS_BY_NODE = SESSIONS.index(
             session -> new KeyBuilder().name(session.node()).text(session.id()).build());
 

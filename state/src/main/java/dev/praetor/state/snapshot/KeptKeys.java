@@ -18,7 +18,7 @@ final class KeptKeys {
 
     private KeptKeys() {}
 
-    /** The key of a record that is kept. */
+    /** Returns the key of a kept record. */
     static Bytes of(RecordType type, Bytes value) {
         return switch (type) {
             case INTENTION, CONNECT_CA, CONNECT_CA_PROVIDER_STATE -> parts(text(value, "ID"));

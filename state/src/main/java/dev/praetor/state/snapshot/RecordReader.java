@@ -45,7 +45,7 @@ final class RecordReader implements RecordFormat.Target {
         this.index = index;
     }
 
-    /** The highest index of header and rows. */
+    /** The highest index seen in the header or any row. */
     @Unsigned
     long index() {
         return index;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RestoreSteps {
 
-    /** A step holds about this many bytes of records; of a longer record it holds a part. */
+    /** The approximate size of a step. A longer record is split across steps. */
     static final int STEP = 256 << 10;
 
     private final String id;

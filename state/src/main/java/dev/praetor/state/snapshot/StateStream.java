@@ -47,9 +47,9 @@ public final class StateStream {
     }
 
     /**
-     * The header, msgpack.
+     * Returns the msgpack-encoded header.
      *
-     * @throws StateException {@code EOF} when there is nothing at all
+     * @throws StateException {@code EOF} if the stream is empty
      */
     public byte[] header() throws IOException {
         length = 0;
@@ -95,7 +95,7 @@ public final class StateStream {
         }
     }
 
-    /** Takes one value, however it is nested. */
+    /** Consumes one value, including any nested values. */
     private void value() throws IOException {
         for (long left = 1; left > 0; left--) {
             left += one();
@@ -148,7 +148,7 @@ public final class StateStream {
             case 0xd8 -> bytes(17);
             case 0xc1 -> throw new StateException("codec.decoder: Unrecognized descriptor byte: hex: c1, dec: 193");
             default -> {
-                // A small number, nil or a boolean: all of it is in its byte.
+                // A fixint, nil or boolean has no payload.
             }
         }
         return 0;

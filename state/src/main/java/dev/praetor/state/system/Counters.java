@@ -22,7 +22,7 @@ public final class Counters {
         return value(state, MARKS_FLOOR);
     }
 
-    /** A number by its name, 0 when it was never raised. */
+    /** Returns a counter's value, or 0 if it was never raised. */
     public static @Unsigned long get(StateReader state, String name) {
         return value(state, SystemTables.counterKey(name));
     }

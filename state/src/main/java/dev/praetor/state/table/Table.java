@@ -90,7 +90,7 @@ public final class Table<R> {
         return codec;
     }
 
-    /** The index of a row, as far as rows of this table have one; else 0. */
+    /** Returns a row's modify index, or 0 if this table's rows have none. */
     public @Unsigned long indexOf(R row) {
         return measure.applyAsLong(row);
     }

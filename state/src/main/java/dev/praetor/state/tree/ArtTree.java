@@ -29,7 +29,7 @@ public final class ArtTree<V> extends OrderedTree<V> {
         return new ArtTree<>(null, 0, value -> 0);
     }
 
-    /** A tree without entries that knows the highest measure below every prefix, see {@link #mark}. */
+    /** An empty tree that tracks the highest measure under every prefix; see {@link #mark}. */
     public static <V> ArtTree<V> empty(ToLongFunction<? super V> measure) {
         return new ArtTree<>(null, 0, measure);
     }

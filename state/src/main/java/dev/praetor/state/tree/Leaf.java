@@ -17,14 +17,14 @@ final class Leaf extends Node {
         return Arrays.equals(key, other);
     }
 
-    /** Whether the key is the one array followed by the other. */
+    /** Whether the key is the concatenation of the two arrays. */
     boolean hasKey(byte[] head, byte[] tail) {
         return key.length == head.length + tail.length
                 && Arrays.equals(key, 0, head.length, head, 0, head.length)
                 && Arrays.equals(key, head.length, key.length, tail, 0, tail.length);
     }
 
-    /** How many bytes the key has in common with the beginning of another one. */
+    /** Returns the length of the prefix that this key shares with another. */
     int shared(byte[] other) {
         int mismatch = Arrays.mismatch(key, other);
         return mismatch < 0 ? key.length : mismatch;

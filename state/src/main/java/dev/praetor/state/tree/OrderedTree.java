@@ -46,7 +46,7 @@ public abstract sealed class OrderedTree<V> permits ArtTree, ArtEditor {
         return Reads.shared(root(), key);
     }
 
-    /** Visits the entries whose keys the given key begins with, the shortest first. */
+    /** Visits the entries whose keys are prefixes of the given key, shortest first. */
     @SuppressWarnings("unchecked") // only values of type V were put
     public final void forEachPrefixOf(byte[] key, Consumer<V> visitor) {
         Reads.forEachPrefixOf(root(), key, leaf -> visitor.accept((V) leaf.value));

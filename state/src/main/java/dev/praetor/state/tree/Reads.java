@@ -27,7 +27,7 @@ final class Reads {
         return node instanceof Leaf leaf && leaf.hasKey(key) ? leaf : null;
     }
 
-    /** Compares only the branching bytes on the way and the whole key at its end. */
+    /** Compares only the branching bytes while descending, then the whole key at the leaf. */
     static @Nullable Leaf find(@Nullable Node root, byte[] head, byte[] tail) {
         Node node = root;
         int depth = 0;

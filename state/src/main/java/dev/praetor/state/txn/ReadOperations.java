@@ -103,7 +103,7 @@ final class ReadOperations {
         }
     }
 
-    /** The node named by its ID, else by its name. */
+    /** Looks up the node by ID if one is given, otherwise by name. */
     Node node(Node requested) {
         Node present = requested.id().isEmpty()
                 ? CatalogReads.node(state, requested.node())

@@ -50,7 +50,7 @@ final class KubernetesRetryTest {
         server.close();
     }
 
-    /** Pauses pass at once and request deadlines never do. */
+    /** Retry delays elapse immediately; request deadlines never expire. */
     private Timers.Timeout schedule(Duration delay, Runnable task) {
         if (!delay.equals(WebClient.TIME)) {
             pauses.add(delay.toSeconds());

@@ -119,7 +119,7 @@ public final class ArchiveWriter {
         return "0".repeat(digits - text.length()) + text;
     }
 
-    /** A size of 8 GiB or more, as GNU's tar writes it. */
+    /** Encodes a size of 8 GiB or more in GNU tar's base-256 format. */
     private static void binary(byte[] block, long size) {
         block[124] = (byte) 0x80;
         for (int position = 0; position < Long.BYTES; position++) {

@@ -22,7 +22,7 @@ final class Checksums {
 
     private final Map<String, MessageDigest> files = new LinkedHashMap<>();
 
-    /** @param names the files that must be there */
+    /** @param names the required files */
     Checksums(List<String> names) {
         for (String name : names) {
             files.put(name, sha256());
@@ -100,7 +100,7 @@ final class Checksums {
         return lines;
     }
 
-    /** A line taken apart as Go's {@code Sscanf} with {@code %x  %s} does it, with its errors. */
+    /** A line parsed like Go's {@code Sscanf} with {@code %x %s}, including its errors. */
     private record Listed(byte[] sum, String name) {
 
         @SuppressWarnings("OrphanedFormatString") // Go's message, verbatim

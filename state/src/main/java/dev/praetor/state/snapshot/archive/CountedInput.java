@@ -17,7 +17,7 @@ final class CountedInput extends FilterInputStream {
         return count;
     }
 
-    /** Drains the stream. */
+    /** Reads and discards the remaining bytes. */
     void readRest() throws IOException {
         byte[] chunk = new byte[64 << 10];
         while (read(chunk, 0, chunk.length) >= 0) {

@@ -85,7 +85,7 @@ final class Gunzip extends InputStream {
         return ArchiveException.ofStream("flate: corrupt input before offset " + inflater.getBytesRead());
     }
 
-    /** Checks the sum of a member and begins the next one, if there is one. */
+    /** Verifies a member's CRC and length, then starts the next member if there is one. */
     private void endMember() throws IOException {
         at = end - inflater.getRemaining();
         long expectedSum = little(Integer.BYTES);

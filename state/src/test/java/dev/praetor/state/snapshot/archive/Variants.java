@@ -18,7 +18,7 @@ public final class Variants {
 
     private Variants() {}
 
-    /** A file of the recorded vectors. */
+    /** Reads a recorded test vector. */
     public static byte[] vector(String name) {
         try (InputStream in = Variants.class.getResourceAsStream("/snapshots/" + name)) {
             if (in == null) {
@@ -56,7 +56,7 @@ public final class Variants {
         return out.toByteArray();
     }
 
-    /** A member of a tar with its padding. */
+    /** Builds a padded tar member. */
     static byte[] member(String name, byte[] content) {
         return member(name, content, '0');
     }
