@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.base.log.LogFormat;
 import dev.praetor.base.log.LogSystem;
+import dev.praetor.build.Ports;
 import java.io.ByteArrayOutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -51,7 +52,7 @@ class AgentShutdownTest {
 
     @Test
     void noThreadIsLeft() throws Exception {
-        int port = AgentTest.freePort();
+        int port = Ports.free();
         RuntimeConfig config = AgentTest.config(port, "");
         Set<Thread> before = threads();
         try (Agent _ = start(config)) {
@@ -68,7 +69,7 @@ class AgentShutdownTest {
     /** At that point an election, registrations and the first full sync are still in progress. */
     @Test
     void stopsQuietlyAndReleasesPortsRightAfterStartup() throws Exception {
-        RuntimeConfig config = AgentTest.config(AgentTest.freePort(), "");
+        RuntimeConfig config = AgentTest.config(Ports.free(), "");
         Queue<Throwable> uncaught = new ConcurrentLinkedQueue<>();
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();

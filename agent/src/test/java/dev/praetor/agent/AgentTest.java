@@ -14,6 +14,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.base.log.LogFormat;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.reply.Outcome;
+import dev.praetor.build.Ports;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
@@ -38,7 +39,6 @@ import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.client.PoolSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -81,7 +81,7 @@ class AgentTest {
     }
 
     private static RuntimeConfig config(int port, int dnsPort, String fragment) throws ConfigException {
-        return config(port, dnsPort, freePort(), fragment);
+        return config(port, dnsPort, Ports.free(), fragment);
     }
 
     private static RuntimeConfig config(int port, int dnsPort, int serverPort, String fragment) throws ConfigException {
@@ -95,8 +95,8 @@ class AgentTest {
                                         "http", (long) port,
                                         "dns", (long) dnsPort,
                                         "server", (long) serverPort,
-                                        "serf_lan", (long) freePort(),
-                                        "serf_wan", (long) freePort(),
+                                        "serf_lan", (long) Ports.free(),
+                                        "serf_wan", (long) Ports.free(),
                                         "grpc", -1L,
                                         "grpc_tls", -1L)),
                         List.of(),
@@ -105,14 +105,6 @@ class AgentTest {
                         List.of(),
                         "host"),
                 HostAddresses.ofThisMachine());
-    }
-
-    static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private String send(int port, String method, String path, String body) throws IOException, InterruptedException {
@@ -125,8 +117,8 @@ class AgentTest {
     /** Wire-rpc.md: what a client agent does first, and a write and a read of a key. */
     @Test
     void servesRpcsOnTheServerPort() throws Exception {
-        int port = freePort();
-        try (Agent agent = Agent.start(config(freePort(), -1, port, "{}"), ID, controls());
+        int port = Ports.free();
+        try (Agent agent = Agent.start(config(Ports.free(), -1, port, "{}"), ID, controls());
                 Loops loops = Loops.create(1);
                 CallClient calls =
                         new ConnectionPool(new Dialer(loops, TransportSecurity.PLAIN), PoolSettings.CLIENT)) {
@@ -179,7 +171,7 @@ class AgentTest {
 
     @Test
     void servesKeysAndConfiguredServices() throws Exception {
-        int port = freePort();
+        int port = Ports.free();
         RuntimeConfig config = config(
                 port, "{\"node_name\":\"n1\",\"service\":{\"name\":\"web\",\"port\":80,\"check\":{\"ttl\":\"10s\"}}}");
         try (Agent agent = Agent.start(config, ID, controls())) {
@@ -201,7 +193,7 @@ class AgentTest {
 
     @Test
     void leavesOnRequest() throws Exception {
-        int port = freePort();
+        int port = Ports.free();
         String drain = "{\"performance\":{\"leave_drain_time\":\"50ms\"}}";
         try (Agent agent = Agent.start(config(port, drain), ID, controls())) {
             send(port, "PUT", "/v1/agent/leave", "");
@@ -212,7 +204,7 @@ class AgentTest {
 
     @Test
     void appliesReloadableSettings() throws Exception {
-        int port = freePort();
+        int port = Ports.free();
         try (Agent agent = Agent.start(config(port, "{\"service\":{\"name\":\"old\"}}"), ID, controls())) {
             send(port, "PUT", "/v1/agent/service/register", "{\"Name\":\"client\"}");
             agent.reload(config(
@@ -236,8 +228,8 @@ class AgentTest {
     /** {@code dns_config} and {@code recursors} are reloaded but the domain is not, as in Consul 1.21.4. */
     @Test
     void reloadAppliesDnsSettings() throws Exception {
-        int port = freePort();
-        int dnsPort = freePort();
+        int port = Ports.free();
+        int dnsPort = Ports.free();
         String service =
                 "{\"node_name\":\"n1\",\"service\":{\"name\":\"web\",\"check\":{\"ttl\":\"1h\",\"status\":\"warning\"}}";
         try (Agent agent = Agent.start(config(port, dnsPort, service + "}"), ID, controls())) {
@@ -271,7 +263,7 @@ class AgentTest {
 
     @Test
     void logsRequestsThatFailWithoutTheirTokens() throws Exception {
-        int port = freePort();
+        int port = Ports.free();
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         LogSystem.Attachment tap = LogSystem.current().attach(Level.ERROR, LogFormat.TEXT, log::writeBytes);
         try (Agent _ = Agent.start(config(port, ""), ID, controls())) {
@@ -289,7 +281,7 @@ class AgentTest {
 
     @Test
     void servesDebugEndpointsOnlyWhileEnabled() throws Exception {
-        int port = freePort();
+        int port = Ports.free();
         try (Agent agent = Agent.start(config(port, ""), ID, controls())) {
             assertThat(send(port, "GET", "/debug/pprof/symbol", "")).isEqualTo("num_symbols: 1\n");
             agent.reload(config(port, "{\"enable_debug\":false}"));
@@ -299,7 +291,7 @@ class AgentTest {
 
     @Test
     void invalidConfigurationChangesNothing() throws Exception {
-        int port = freePort();
+        int port = Ports.free();
         try (Agent agent = Agent.start(config(port, "{\"service\":{\"name\":\"old\"}}"), ID, controls())) {
             RuntimeConfig faulty = config(port, "{\"service\":{\"name\":\"new\"},\"watches\":[{\"type\":\"zz\"}]}");
             assertThatThrownBy(() -> agent.reload(faulty))
@@ -331,7 +323,7 @@ class AgentTest {
 
     @Test
     void rejectsAnInvalidService() throws Exception {
-        int port = freePort();
+        int port = Ports.free();
         assertThatThrownBy(() -> Agent.start(config(port, "{\"service\":{\"port\":80}}"), ID, controls()))
                 .isInstanceOf(StartException.class)
                 .hasMessageContaining("Service name missing");

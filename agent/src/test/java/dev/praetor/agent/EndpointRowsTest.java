@@ -7,10 +7,9 @@ import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.base.log.LogSystem;
+import dev.praetor.build.Ports;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,15 +51,9 @@ class EndpointRowsTest {
         }
     }
 
-    private static long freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     /** A client agent, which has the same endpoints as a server and starts sooner. */
     private RuntimeConfig client() throws Exception {
-        Map<String, Object> ports = Map.of("http", NO_PORT, "dns", NO_PORT, "serf_lan", freePort());
+        Map<String, Object> ports = Map.of("http", NO_PORT, "dns", NO_PORT, "serf_lan", (long) Ports.free());
         return ConfigLoader.load(
                 new ConfigSources(
                         false,

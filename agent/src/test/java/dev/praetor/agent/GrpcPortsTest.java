@@ -9,6 +9,7 @@ import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.TlsContexts;
+import dev.praetor.build.Ports;
 import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.http2.ClientConnection;
@@ -56,11 +57,9 @@ final class GrpcPortsTest {
 
     @Test
     void servesDnsQueries() throws Exception {
-        int port = AgentTest.freePort();
+        int port = Ports.free();
         try (Agent _ = Agent.start(
-                        AgentTest.config(AgentTest.freePort(), "{\"ports\": {\"grpc\": " + port + "}}"),
-                        ID,
-                        controls());
+                        AgentTest.config(Ports.free(), "{\"ports\": {\"grpc\": " + port + "}}"), ID, controls());
                 Loops loops = Loops.create(1)) {
             Channel channel = new Bootstrap()
                     .group(loops.group())
@@ -115,7 +114,7 @@ final class GrpcPortsTest {
     void servesTlsToClientsWithACertificate(@TempDir Path directory) throws Exception {
         EphemeralCa authority = new EphemeralCa("authority");
         Identity identity = authority.issue("server", "127.0.0.1");
-        int port = AgentTest.freePort();
+        int port = Ports.free();
         String fragment = """
             {"ports": {"grpc_tls": %d},
              "tls": {"grpc": {"ca_file": "%s", "cert_file": "%s", "key_file": "%s", "verify_incoming": true}}}
@@ -135,7 +134,7 @@ final class GrpcPortsTest {
                 .header("content-type", "application/grpc")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[5]))
                 .build();
-        try (Agent _ = Agent.start(AgentTest.config(AgentTest.freePort(), fragment), ID, controls());
+        try (Agent _ = Agent.start(AgentTest.config(Ports.free(), fragment), ID, controls());
                 HttpClient known = client(authority, identity);
                 HttpClient unknown = client(authority, null)) {
             HttpResponse<byte[]> response = known.send(request, HttpResponse.BodyHandlers.ofByteArray());
@@ -154,11 +153,11 @@ final class GrpcPortsTest {
 
     @Test
     void limitsConnectionsPerAddress() throws Exception {
-        int port = AgentTest.freePort();
+        int port = Ports.free();
         // The handshake timeout extends the deadline for the preface, which these clients never send.
         String fragment = "{\"ports\": {\"grpc\": " + port + "}, \"limits\": {\"https_handshake_timeout\": \"5m\"}}";
         List<Socket> clients = new ArrayList<>();
-        try (Agent _ = Agent.start(AgentTest.config(AgentTest.freePort(), fragment), ID, controls())) {
+        try (Agent _ = Agent.start(AgentTest.config(Ports.free(), fragment), ID, controls())) {
             for (int count = 0; count <= 512; count++) {
                 Socket client = new Socket(InetAddress.getLoopbackAddress(), port);
                 clients.add(client);
@@ -178,7 +177,7 @@ final class GrpcPortsTest {
     void startupFailsIfThePortIsInUse() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String fragment = "{\"ports\": {\"grpc\": " + taken.getLocalPort() + "}}";
-            assertThatThrownBy(() -> Agent.start(AgentTest.config(AgentTest.freePort(), fragment), ID, controls()))
+            assertThatThrownBy(() -> Agent.start(AgentTest.config(Ports.free(), fragment), ID, controls()))
                     .isInstanceOf(StartException.class)
                     .hasMessage("listen tcp 127.0.0.1:" + taken.getLocalPort() + ": bind: address already in use");
         }

@@ -34,7 +34,7 @@ public final class AgentTokens {
         /** Omits the secret. */
         @Override
         public String toString() {
-            return "Held[given=" + given + "]";
+            return "StoredToken[fromApi=" + given + "]";
         }
     }
 

@@ -51,6 +51,6 @@ public record PersistedTokens(
     /** Omits the secrets. */
     @Override
     public String toString() {
-        return "KeptTokens[]";
+        return "PersistedTokens[]";
     }
 }

@@ -43,7 +43,7 @@ public final class RecoveryToken {
             RuleSet set = RuleSet.parse(new String(rules.toByteArray(), StandardCharsets.UTF_8));
             return new Permissions(Authorizer.of(List.of(set), false), "agent-recovery:" + nodeName);
         } catch (RulesException impossible) {
-            throw new IllegalStateException("the rules of the recovery token are well-formed", impossible);
+            throw new IllegalStateException("invalid recovery token rules", impossible);
         }
     }
 

@@ -73,6 +73,6 @@ record CacheSource<Q, R>(Router router, CacheRequest<Q, R> request, String token
     /** Omits the token and responses. */
     @Override
     public String toString() {
-        return "Source[" + request.method().name() + "]";
+        return "CacheSource[" + request.method().name() + "]";
     }
 }

@@ -45,7 +45,7 @@ final class Socks5 {
         request.write(CONNECT);
         request.write(0);
         request.write(NAME);
-        write(request, host);
+        write(request, "host name", host);
         request.write(port >> 8);
         request.write(port);
         out.write(request.toByteArray());
@@ -83,8 +83,8 @@ final class Socks5 {
         int colon = proxy.credentials().indexOf(':');
         ByteArrayOutputStream request = new ByteArrayOutputStream();
         request.write(1);
-        write(request, proxy.credentials().substring(0, colon));
-        write(request, proxy.credentials().substring(colon + 1));
+        write(request, "user name", proxy.credentials().substring(0, colon));
+        write(request, "password", proxy.credentials().substring(colon + 1));
         out.write(request.toByteArray());
         out.flush();
         if (response(in, 2)[1] != 0) {
@@ -92,10 +92,10 @@ final class Socks5 {
         }
     }
 
-    private static void write(ByteArrayOutputStream out, String text) throws ProxyException {
+    private static void write(ByteArrayOutputStream out, String field, String text) throws ProxyException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > MAX_TEXT_LENGTH) {
-            throw new ProxyException("longer than " + MAX_TEXT_LENGTH + " bytes, which SOCKS cannot send: " + text);
+            throw new ProxyException("the " + field + " exceeds the SOCKS limit of " + MAX_TEXT_LENGTH + " bytes");
         }
         out.write(bytes.length);
         out.writeBytes(bytes);

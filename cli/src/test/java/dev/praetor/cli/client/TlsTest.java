@@ -2,6 +2,7 @@ package dev.praetor.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Ports;
 import dev.praetor.cli.CommandLine;
 import dev.praetor.cli.fixture.DevAgent;
 import dev.praetor.cli.fixture.TestAuthority;
@@ -51,7 +52,7 @@ class TlsTest {
         authority.key("server.key", server);
         certificate = authority.issue("ec.pem", EC);
         key = authority.key("ec.key", EC);
-        int port = DevAgent.freePort();
+        int port = Ports.free();
         address = "https://127.0.0.1:" + port;
         socket = path("http.sock");
         agent = DevAgent.start(

@@ -2,8 +2,8 @@ package dev.praetor.interop.acl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Ports;
 import dev.praetor.interop.acl.PermissionRow.Grant;
-import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.RealConsul;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.praetor.interop.agent;
 
+import dev.praetor.build.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -2,10 +2,10 @@ package dev.praetor.interop.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Ports;
 import dev.praetor.client.PraetorClient;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
-import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

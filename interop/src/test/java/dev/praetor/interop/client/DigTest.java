@@ -2,8 +2,8 @@ package dev.praetor.interop.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.ExternalProgram;
-import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.praetor.interop.client;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.ExternalProgram;
-import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.Prerequisites;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.praetor.interop.client;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.build.Ports;
 import dev.praetor.client.PraetorClient;
 import dev.praetor.interop.agent.ExternalProgram;
-import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
 import java.time.Duration;

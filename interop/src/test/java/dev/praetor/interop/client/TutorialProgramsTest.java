@@ -2,9 +2,9 @@ package dev.praetor.interop.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.agent.ExternalProgram;
-import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.io.UncheckedIOException;

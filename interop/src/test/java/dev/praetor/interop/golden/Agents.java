@@ -1,6 +1,6 @@
 package dev.praetor.interop.golden;
 
-import dev.praetor.interop.agent.Ports;
+import dev.praetor.build.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package dev.praetor.interop.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.Executable;
-import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.RealConsul;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;

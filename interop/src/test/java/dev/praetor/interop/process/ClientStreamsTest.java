@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.base.json.JsonTree;
+import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.DefaultDenyAgents;
 import dev.praetor.interop.agent.Executable;
-import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.RealConsul;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;

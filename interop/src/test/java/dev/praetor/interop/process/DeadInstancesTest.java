@@ -3,7 +3,7 @@ package dev.praetor.interop.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.praetor.interop.agent.Ports;
+import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,8 +3,8 @@ package dev.praetor.interop.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.Executable;
-import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.praetor.interop.upgrade;
 
-import dev.praetor.interop.agent.Ports;
+import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
 import java.util.ArrayList;

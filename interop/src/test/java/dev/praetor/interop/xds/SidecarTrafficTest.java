@@ -3,9 +3,9 @@ package dev.praetor.interop.xds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
-import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.net.InetAddress;

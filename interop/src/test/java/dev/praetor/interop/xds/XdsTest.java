@@ -3,10 +3,10 @@ package dev.praetor.interop.xds;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Ports;
 import dev.praetor.grpc.proto.MessageReader;
 import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.interop.agent.Executable;
-import dev.praetor.interop.agent.Ports;
 import dev.praetor.interop.agent.TestAgent;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;

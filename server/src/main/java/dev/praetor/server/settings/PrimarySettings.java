@@ -34,6 +34,6 @@ public record PrimarySettings(
     /** Omits the secret. */
     @Override
     public String toString() {
-        return "PrimarySettings[name=" + name + ", copiesTokens=" + replicatesTokens + "]";
+        return "PrimarySettings[name=" + name + ", replicatesTokens=" + replicatesTokens + "]";
     }
 }

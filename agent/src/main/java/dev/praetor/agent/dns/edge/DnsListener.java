@@ -248,7 +248,7 @@ final class DnsListener implements AutoCloseable {
         protected void initChannel(Channel channel) {
             channels.add(channel);
             Responder responder = responders.get(channel.eventLoop());
-            if (responder == null || connections.incrementAndGet() > MAX_CONNECTIONS) {
+            if (connections.incrementAndGet() > MAX_CONNECTIONS || responder == null) {
                 connections.decrementAndGet();
                 channel.close();
                 return;

@@ -88,7 +88,7 @@ public final class WebUi {
         try {
             return responses.response(request, site.find(address), site.headers());
         } catch (IOException e) {
-            log.atError().addKeyValue("error", e.getMessage()).log("Failed to read a file of the web UI");
+            log.atError().addKeyValue("error", e.getMessage()).log("Failed to read a web UI file");
             throw new HttpError(500, "UI server is misconfigured.\n");
         }
     }

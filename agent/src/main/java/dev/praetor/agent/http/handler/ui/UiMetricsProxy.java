@@ -91,7 +91,7 @@ final class UiMetricsProxy implements LocalHandler {
             HttpRequest.newBuilder().setHeader(header.name(), header.value());
             return true;
         } catch (IllegalArgumentException rejected) {
-            log.atWarn().addKeyValue("name", header.name()).log("header of ui_config.metrics_proxy cannot be set");
+            log.atWarn().addKeyValue("name", header.name()).log("cannot set a ui_config.metrics_proxy header");
             return false;
         }
     }

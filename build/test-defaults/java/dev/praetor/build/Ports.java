@@ -1,4 +1,4 @@
-package dev.praetor.interop.agent;
+package dev.praetor.build;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,6 +28,10 @@ public final class Ports {
     private static final AtomicInteger NEXT = new AtomicInteger(new SplittableRandom().nextInt(RANGE_SIZE));
 
     private Ports() {}
+
+    public static int free() {
+        return free(1).get(0);
+    }
 
     public static List<Integer> free(int count) {
         return IntStream.generate(() -> CLAIM.getLocalPort() + NEXT.getAndIncrement() % RANGE_SIZE)
